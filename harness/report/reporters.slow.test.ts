@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
 import * as fc from 'fast-check';
 import { XMLParser } from 'fast-xml-parser';
+import { sentence, showAsIs } from '../core/base/secrets/index.ts';
 import type { Diagram, Message, Place } from '../core/diagram/index.ts';
 import { exitCodeOf, judgeRun, asNotes, withJsonFields } from '../core/verdict/index.ts';
 import type {
@@ -146,7 +147,7 @@ const VIOLATING = instance('web-2', {
       event: quoted(41, { status: 201, attributes: { 'k8s.pod.name': 'web-2', authorization: 'Bearer abc' } }),
       mustFollow: 2,
       expected: [2],
-      text: '"201" (docs/pod.mmd:8) happened before "OK" (docs/pod.mmd:7), which must come first',
+      text: sentence`"201" (docs/pod.mmd:8) happened before "OK" (docs/pod.mmd:7), which must come first`,
     },
     {
       kind: 'missing',
@@ -154,7 +155,7 @@ const VIOLATING = instance('web-2', {
       event: null,
       mustFollow: 3,
       expected: [],
-      text: '"OK" (docs/pod.mmd:7) never happened',
+      text: sentence`"OK" (docs/pod.mmd:7) never happened`,
     },
   ],
   alignment: { kind: 'found', cost: 1, edits: [{ kind: 'missing', arrow: 2, before: quoted(41) }] },
@@ -279,7 +280,14 @@ const anyInstance = fc
       kind: text,
       attributes: { [text]: text },
     });
-    const violation = { kind: 'unexpected', arrow: 3, event, mustFollow: null, expected: [0, 1], text } as const;
+    const violation = {
+      kind: 'unexpected',
+      arrow: 3,
+      event,
+      mustFollow: null,
+      expected: [0, 1],
+      text: showAsIs(text),
+    } as const;
     return instance(text, {
       outcome,
       run,
@@ -777,7 +785,14 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       outcome: 'violates',
       events: 0,
       violations: [
-        { kind: 'not-drawn', arrow: null, event: quoted(3), mustFollow: null, expected: [], text: 'it is not drawn' },
+        {
+          kind: 'not-drawn',
+          arrow: null,
+          event: quoted(3),
+          mustFollow: null,
+          expected: [],
+          text: sentence`it is not drawn`,
+        },
       ],
     });
     const input = inputOf([spec({ outcome: 'violates', instances: [stray] })]);
@@ -1144,7 +1159,7 @@ describe('html', () => {
   test('JSON stays within the maximum string length, however large the instances are', () => {
     const [first] = VIOLATING.violations;
     const violations =
-      first === undefined ? [] : Array.from({ length: 50 }, () => ({ ...first, text: 'x'.repeat(9_999) }));
+      first === undefined ? [] : Array.from({ length: 50 }, () => ({ ...first, text: showAsIs('x'.repeat(9_999)) }));
     const wordy = { ...VIOLATING, violations };
     const specs = [0, 1].map(() =>
       spec({ ...RED, instances: [instance('p'), ...Array<InstanceVerdict>(80).fill(wordy)] }),
@@ -1171,7 +1186,7 @@ describe('html', () => {
   test.each(reporters.map(({ name }) => name))('no label is too long for the %s report', (name) => {
     const label = 'x'.repeat(1_000_000);
     const [first] = VIOLATING.violations;
-    const violations = first === undefined ? [] : [{ ...first, text: `"${label}" never happened` }];
+    const violations = first === undefined ? [] : [{ ...first, text: sentence`"${showAsIs(label)}" never happened` }];
     const long = { ...VIOLATING, violations, key: { pod: label } };
     const arrows = RED.arrows.map((arrow) => ({ ...arrow, text: label }));
     const report = render(

@@ -1,4 +1,5 @@
 /** A wrong number of pods is no fault of one pod's run. So the report gets a run of its own, with the events that count. */
+import { showAsIs } from '../../core/base/secrets/index.ts';
 import { compare } from '../../core/checker/index.ts';
 import { quote } from '../../core/checker/violations/excerpt.ts';
 import type { Contract } from '../../core/contract/index.ts';
@@ -68,7 +69,7 @@ function countRun(contract: Contract, count: PodCount, text: string): InstanceVe
     mustFollow: null,
     expected: [],
     change: `asked for ${asked.join(' → ')} ${asked.at(-1) === 1 ? 'pod' : 'pods'}, created ${creates.pods.length}, deleted ${deletes.pods.length}`,
-    text,
+    text: showAsIs(text),
   };
   return { ...EMPTY_RUN, outcome: 'violates', events: timeline.length, violations: [violation], timeline };
 }

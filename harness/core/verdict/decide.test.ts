@@ -1,4 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
+import { sentence } from '../base/secrets/index.ts';
 import { decide, EMPTY_RUN, withFinding, withoutViolations, withViolations } from './decide.ts';
 import { excusedBy, limitExceeded, type Finding } from './findings.ts';
 import { withJsonFields } from './json-fields.ts';
@@ -10,7 +11,14 @@ const SKIPPED: Finding = { kind: 'partly-checked', text: 'a diagram was skipped'
 const NOTHING: Finding = { kind: 'nothing-matched', text: 'no event matched' };
 const BROKEN: Finding = { kind: 'violation', text: 'two pods have one name' };
 const EXCUSED = excusedBy(['deleted']);
-const MISSING: Violation = { kind: 'missing', arrow: 0, event: null, mustFollow: null, expected: [], text: 'missing' };
+const MISSING: Violation = {
+  kind: 'missing',
+  arrow: 0,
+  event: null,
+  mustFollow: null,
+  expected: [],
+  text: sentence`missing`,
+};
 
 describe('decide', () => {
   test.each<[string, Finding[], Outcome, Outcome]>([

@@ -3,7 +3,7 @@ import type { CodeSite, Attribute, SourcedEvent } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
 import type { Finding, Note } from './findings.ts';
 import type { Outcome } from './kinds.ts';
-import type { RawText, UsedNames } from '../base/secrets/index.ts';
+import type { RawText, UsedNames, ShownText } from '../base/secrets/index.ts';
 
 export type { Outcome };
 
@@ -102,7 +102,7 @@ export interface Violation {
     | 'doubled'
     | undefined;
   /** A readable description. Its wording may change between releases. */
-  readonly text: string;
+  readonly text: ShownText;
 }
 
 /** An event and the arrow that consumed it in this instance, or null if none did. */

@@ -1,4 +1,5 @@
 /** Gives the checker a diagram's events on the wire, and adds to its verdict what they rest on. */
+import { sentence, showAsIs } from '../../core/base/secrets/index.ts';
 import { acceptsAnyText, removeMessages } from '../../core/checker/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import type { Trace, WireFacts } from '../../core/trace/index.ts';
@@ -163,11 +164,11 @@ function duringHold(violation: Violation, run: WireRun, diagram: WireDiagram): V
     .find((one) => !held.includes(one) && one.arrow.target.arrows.includes(blamed ?? -1));
   const [first] = held;
   if (first === undefined) return violation;
-  const members = new Intl.ListFormat('en-GB').format(
-    held.map(({ arrow, message }) => memberOf(arrow, message)).sort(),
+  const members = showAsIs(
+    new Intl.ListFormat('en-GB').format(held.map(({ arrow, message }) => memberOf(arrow, message)).sort()),
   );
-  const hold = `${quoted(first.arrow)} was held for ${members}`;
-  if (isOfRead(violation)) return { ...violation, text: `${violation.text} (${hold})` };
+  const hold = sentence`${quoted(first.arrow)} was held for ${members}`;
+  if (isOfRead(violation)) return { ...violation, text: sentence`${violation.text} (${hold})` };
   if (early === undefined || !mayWaitFor(early.arrow, first.arrow, diagram)) return violation;
-  return { ...violation, topic: 'hold', text: `${quoted(early.arrow)} was sent while ${hold}` };
+  return { ...violation, topic: 'hold', text: sentence`${quoted(early.arrow)} was sent while ${hold}` };
 }

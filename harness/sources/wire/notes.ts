@@ -1,6 +1,6 @@
 /** What a verdict on the wire rests on, and what blocks it. */
 import { groupsOf } from '../../core/base/collections/index.ts';
-import { showText } from '../../core/base/secrets/index.ts';
+import { showText, sentence, showAsIs, type ShownText } from '../../core/base/secrets/index.ts';
 import { shownBy } from '../../core/contract/index.ts';
 import { subjectOf, type Note } from '../../core/verdict/index.ts';
 import { isAnswer, isOnRoute, isReply, isToDisk, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
@@ -28,7 +28,7 @@ const MAKERS: readonly NoteMaker[] = [
 export const notesOf: NoteMaker = (readings, wire) => MAKERS.flatMap((make) => make(readings, wire));
 
 /** `"replicate"`. */
-export const quoted = ({ target }: WireArrow): string => `"${target.text}"`;
+export const quoted = ({ target }: WireArrow): ShownText => sentence`"${showAsIs(target.text)}"`;
 
 const subjectsOf = ({ target, message }: WireArrow): readonly string[] => [
   subjectOf(target.contract.drawn[message.drawn]),

@@ -1,4 +1,4 @@
-// A template literal accepts any string, so the compiler alone cannot keep `RawText` out of a sentence.
+// The text of a violation is a `ShownText`, but that of a note is still any string. So the compiler cannot keep `RawText` out of it.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
@@ -33,7 +33,7 @@ function hasRawText(node: ts.Node, checker: ts.TypeChecker): boolean {
   if (!MAY_BE_RAW.test(node.getText()) || ts.isTemplateExpression(node)) return false;
   const type = checker.getNonNullableType(checker.getTypeAtLocation(node));
   if (type.getProperty('isRawText') !== undefined) return true;
-  const isChosen = type.getProperty('isShownText') !== undefined;
+  const isChosen = (type.isUnion() ? type.types : [type]).some((one) => one.getProperty('isShownText'));
   const isNoText = (type.flags & (ts.TypeFlags.NumberLike | ts.TypeFlags.BooleanLike)) !== 0;
   return !isChosen && !isNoText && ts.forEachChild(node, (child) => hasRawText(child, checker)) === true;
 }

@@ -8,4 +8,4 @@ export { replaceLineSecrets } from './line-fields.ts';
 export { namesIn, showLabel, showSite, type LabelledEvent } from './shown-events.ts';
 export { isHiddenName, isWholePath, ShownFields, type UsedNames } from './shown-fields.ts';
 export { Placeholders } from './placeholders.ts';
-export type { RawText, ShownText } from './text-types.ts';
+export { joined, sentence, showAsIs, showCodeName, type RawText, type ShownText } from './text-types.ts';

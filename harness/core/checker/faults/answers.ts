@@ -1,4 +1,5 @@
 /** The answers of success, which promise the client that the arrows before them have happened. */
+import { sentence } from '../../base/secrets/index.ts';
 import { errorBranches, lifelineNamed, waitsOf, type ContractMessage } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -55,7 +56,7 @@ export function earlyAnswerIn(run: FaultRun, lacking: readonly Violation[], sett
     if (answer === undefined) return [];
     const [early, late] = [answer.arrow, awaited].map((arrow) => arrowText(setting.contract, drawn[arrow]));
     const order = { kind: 'out-of-order', arrow: answer.arrow, mustFollow: awaited, expected: [] } as const;
-    return [{ ...order, event: quote(answer.sourced), text: `${early} was sent before ${late} had happened` }];
+    return [{ ...order, event: quote(answer.sourced), text: sentence`${early} was sent before ${late} had happened` }];
   })[0];
 }
 

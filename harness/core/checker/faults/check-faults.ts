@@ -1,4 +1,5 @@
 /** Checks what a diagram promises under a fault. README.md has the steps. */
+import { sentence } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import { eventPlace, isBetweenClients, type FaultFacts, type SourcedEvent, type Trace } from '../../trace/index.ts';
@@ -114,7 +115,7 @@ interface Results {
 function verdictOf(run: FaultRun, { broken, breach, unplaced, record }: Results, scenario: Scenario): InstanceVerdict {
   const { faults } = scenario;
   const found = [...(breach?.violations ?? []), ...(broken?.violations ?? [])];
-  const violations = found.map((one) => ({ ...one, text: `${one.text} (after ${strikesText(faults)})` }));
+  const violations = found.map((one) => ({ ...one, text: sentence`${one.text} (after ${strikesText(faults)})` }));
   const { outcome, finding } = run.verdict;
   const decision = outcome === 'inconclusive' && finding !== undefined ? decide([finding]) : decide([]);
   const verdict = {

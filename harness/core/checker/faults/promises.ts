@@ -1,4 +1,5 @@
 /** Says what the choices that a run needed mean: a violation, a note that blocks, or nothing. */
+import { sentence } from '../../base/secrets/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import {
   enclosingOperands,
@@ -59,7 +60,7 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
 
 const ofLastRun = (violation: Violation): Violation => ({
   ...violation,
-  text: `${violation.text}, in a run that began after the recovery`,
+  text: sentence`${violation.text}, in a run that began after the recovery`,
 });
 
 /**
@@ -74,7 +75,7 @@ function unfinishedRecovery(run: FaultRun, lacking: readonly Violation[], scenar
   const isOfDown = messagesOf(contract, first.arrow).some(({ from, to }) =>
     [from, to].some((end) => isOfNodes(end, struck, scenario)),
   );
-  return isOfDown ? undefined : { ...first, text: `${first.text}, although the fault lasted until then` };
+  return isOfDown ? undefined : { ...first, text: sentence`${first.text}, although the fault lasted until then` };
 }
 
 /** If no answer is drawn, the client's exit code stands for it. */
@@ -174,7 +175,7 @@ function gapsOfConfirmed({ lacking, unexplained, early }: Gaps, scenario: Scenar
   const lost = lacking.filter((one) => !certain.includes(one)).map((one) => lostNote(one, contract));
   return {
     violations: [
-      ...certain.map((one) => ({ ...one, text: `${one.text}; the run was confirmed` })),
+      ...certain.map((one) => ({ ...one, text: sentence`${one.text}; the run was confirmed` })),
       ...unexplained,
     ].slice(0, 1),
     notes: [...lost, ...early].map((note) => ({ ...note, cases: [] })),

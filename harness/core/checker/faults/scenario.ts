@@ -1,4 +1,5 @@
 /** What the promises need to know about a whole scenario. */
+import { joined, sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { isStrike, type FaultFacts } from '../../trace/index.ts';
 import type { Sent } from './runs.ts';
@@ -14,8 +15,10 @@ export interface Scenario {
 export const logNameOf = ({ source }: { readonly source: string }): string => source.replace(/^.*[\\/]/s, '');
 
 /** `the crash of bank at "debit(paymentId)"`. */
-export const strikesText = ({ events }: FaultFacts): string =>
-  events
-    .filter(isStrike)
-    .map(({ kind, node, detail }) => `the ${kind} of ${node} at "${detail}"`)
-    .join(' and ');
+export const strikesText = ({ events }: FaultFacts): ShownText =>
+  joined(
+    events
+      .filter(isStrike)
+      .map(({ kind, node, detail }) => sentence`the ${kind} of ${showAsIs(node)} at "${showAsIs(detail)}"`),
+    ' and ',
+  );

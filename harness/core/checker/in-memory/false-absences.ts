@@ -1,4 +1,5 @@
 /** An arrow that happened is not reported as missing. The event that came too early, or began the flow again, is named. */
+import { sentence, type ShownText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { FoundRuns } from '../../source.ts';
 import type { Excerpt, InstanceVerdict, Violation } from '../../verdict/index.ts';
@@ -46,13 +47,13 @@ function reworded({ drawn }: Contract, missing: Violation, steps: readonly Step[
   const opening = before.findLast(({ arrow }, index) => index > last && arrow <= Number(before[index - 1]?.arrow));
   if (opening === undefined) return [missing];
   const [began, absent] = [nameArrow(drawn, opening.arrow), nameArrow(drawn, missing.arrow)];
-  const text = `${began} began another pass of its loop; ${absent} happened before it, but not again`;
+  const text = sentence`${began} began another pass of its loop; ${absent} happened before it, but not again`;
   // An arrow that the earlier pass had is rightly repeated. One that it skipped has come too late.
   const isRepeat = before.find(({ arrow }) => arrow === opening.arrow) !== opening;
   if (isRepeat) return [{ ...missing, text }];
   return [
     violationAt(opening, 'unexpected', text),
-    { ...missing, text: `${absent} did not happen again in that pass` },
+    { ...missing, text: sentence`${absent} did not happen again in that pass` },
   ];
 }
 
@@ -80,12 +81,12 @@ export function withSecondCreations(found: Findings, { secondCreationsOf }: Foun
 }
 
 function asSecondCreation(contract: Contract, run: InstanceVerdict, creation: Step): InstanceVerdict {
-  const text = `${nameArrow(contract.drawn, creation.arrow)} ${SECOND_CREATION}`;
+  const text = sentence`${nameArrow(contract.drawn, creation.arrow)} ${SECOND_CREATION}`;
   const excerpt = [{ event: quote(creation.event.sourced), arrow: creation.arrow, violating: true }];
   return blamed({ ...run, violations: [violationAt(creation, 'repeated', text)], excerpt }, creation);
 }
 
-const violationAt = ({ event, arrow }: Step, kind: Violation['kind'], text: string): Violation => ({
+const violationAt = ({ event, arrow }: Step, kind: Violation['kind'], text: ShownText): Violation => ({
   kind,
   arrow,
   event: quote(event.sourced),

@@ -1,4 +1,5 @@
 /** What a verdict on Kubernetes objects has besides the order of each run: numbers, routes, and what happened instead. */
+import { joined, sentence, showAsIs } from '../../base/secrets/index.ts';
 import {
   NEEDS_REVIEW,
   placeName,
@@ -23,7 +24,7 @@ import type { SourceRun } from '../monitor/source-run.ts';
 import type { Counted } from '../summary/counted.ts';
 import { nameArrow } from '../violations/messages.ts';
 
-const UNREACHED = 'no run has it, so either no test gets that far, or the operator has a bug';
+const UNREACHED = sentence`no run has it, so either no test gets that far, or the operator has a bug`;
 
 /** Why the source's run cannot be decided as it stands. */
 export function doubtsOfRun({ interruption, lack }: SourceRun, { outcome }: InstanceVerdict): Finding[] {
@@ -36,8 +37,12 @@ export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict
   const explained = (violation: Violation): Violation => {
     const message = messages.find(({ drawn }) => drawn === violation.arrow);
     if (violation.kind !== 'missing' || message === undefined) return violation;
-    const parts = [violation.text, run.unreached?.includes(message.index) && UNREACHED, run.insteadOf?.(message)];
-    return { ...violation, text: parts.filter(Boolean).join('; ') };
+    const parts = [
+      violation.text,
+      run.unreached?.includes(message.index) === true ? UNREACHED : '',
+      showAsIs(run.insteadOf?.(message)),
+    ];
+    return { ...violation, text: joined(parts.filter(Boolean), '; ') };
   };
   return { ...verdict, violations: verdict.violations.map(explained) };
 }
@@ -60,8 +65,9 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
     if (compared.some(({ differs }) => differs === '')) return [];
     const senders = new Set(compared.filter(({ differs }) => differs === 'sender').map(({ from }) => from));
     const { from, to } = drawn[message.drawn] ?? {};
-    const instead = senders.size === 0 ? '' : `; ${to} hears only from ${[...senders].join(', ')}`;
-    const text = `${nameArrow(drawn, message.drawn)} cannot happen: ${from} and ${to} exchange no messages${instead}`;
+    const instead =
+      senders.size === 0 ? '' : sentence`; ${showAsIs(to)} hears only from ${joined([...senders].map(showAsIs), ', ')}`;
+    const text = sentence`${nameArrow(drawn, message.drawn)} cannot happen: ${showAsIs(from)} and ${showAsIs(to)} exchange no messages${instead}`;
     return [{ kind: 'no-such-connection', arrow: message.drawn, event: null, mustFollow: null, expected: [], text }];
   };
   return messages

@@ -1,4 +1,5 @@
 /** A request that was served twice looks like a second run that lacks everything else. Its repetition is the wrong step. */
+import { sentence } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { decide, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { repeatsId } from '../summary/repeated-ids.ts';
@@ -31,7 +32,7 @@ function asRepeat({ drawn }: Contract, run: InstanceVerdict): InstanceVerdict {
     expected: [],
     text: '',
   };
-  const text = `${describeViolation(repeat, drawn)}; as a second run with that ID, ${run.violations[0]?.text}`;
+  const text = sentence`${describeViolation(repeat, drawn)}; as a second run with that ID, ${run.violations[0]?.text}`;
   return {
     ...run,
     ...decide([{ kind: 'violation', text }]),

@@ -1,4 +1,5 @@
 /** An event that every run has passed over does not vanish. It is a fault, unless its cause may lie before the trace. */
+import { sentence } from '../../base/secrets/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
 import { conformsSoFar } from '../correlation/trial.ts';
@@ -23,7 +24,7 @@ export function surplusRuns(found: Findings, outside: Outside): InstanceVerdict[
     return [
       undecidedRun({ key: new Map(), events: [event] }, { kind: 'begun-before', text: 'begun before the trace' }),
     ];
-  const text = `${nameMessage(contract, message)} happened when no run could have it`;
+  const text = sentence`${nameMessage(contract, message)} happened when no run could have it`;
   const violation = violationOf(contract, 'unexpected', { message, event }, { text });
   const excerpt = excerptAround([event], violation.event, () => violation.arrow);
   return [withViolations({ ...EMPTY_RUN, isUnnamed: true, excerpt }, [violation])];

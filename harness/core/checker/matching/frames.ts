@@ -1,4 +1,5 @@
 /** Compares a server-sent event or a WebSocket message with the JSON that its arrow draws. */
+import { sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import type { Frame, FrameField } from '../../contract/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
@@ -32,12 +33,14 @@ export const unmetFields = ({ fields }: Frame, event: TraceEvent): FrameField[] 
  * Describes how a stream message differs from the drawn JSON. It does so only if the message has the first drawn
  * literal, which is usually its type; otherwise it is probably another message.
  */
-export function frameDifference(frame: Frame, event: TraceEvent): string | undefined {
+export function frameDifference(frame: Frame, event: TraceEvent): ShownText | undefined {
   const [unmet, type] = [unmetFields(frame, event), frame.fields.find(({ values }) => values !== undefined)];
   if (!isFramed(event) || unmet[0] === undefined || type === undefined || unmet.includes(type)) return undefined;
   const { path } = unmet[0];
   const value = frameValue(event, path);
-  return value === undefined ? `no body${path}` : `body${path} = ${JSON.stringify(value)}`;
+  return value === undefined
+    ? sentence`no body${showAsIs(path)}`
+    : sentence`body${showAsIs(path)} = ${showAsIs(JSON.stringify(value))}`;
 }
 
 /**

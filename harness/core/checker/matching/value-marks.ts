@@ -1,7 +1,16 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
 import { memoize } from '../../base/collections/index.ts';
 import type { QuotedEvent } from '../../verdict/index.ts';
-import { isCustomSecretName, isHiddenName, isSecretName, isWholePath, MASK } from '../../base/secrets/index.ts';
+import {
+  isCustomSecretName,
+  isHiddenName,
+  isSecretName,
+  isWholePath,
+  MASK,
+  sentence,
+  showAsIs,
+  type ShownText,
+} from '../../base/secrets/index.ts';
 import { foldValueName, splitCall, withoutRemark, type Contract } from '../../contract/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
@@ -38,11 +47,11 @@ export const isSecretField = (names: string): boolean =>
   names.split(' ').some((name) => isSecretName(name) || isCustomSecretName(name) || isHiddenName(name));
 
 /** A value as a verdict prints it: on one line, shortened, and masked if its field has a secret's name. */
-export function showValue(field: string, value: Attribute): string {
-  if (isSecretField(field)) return MASK;
+export function showValue(field: string, value: Attribute): ShownText {
+  if (isSecretField(field)) return sentence`${MASK}`;
   const text =
     typeof value === 'string' && !/^(?:[\w.-]+|\[[ -~]*\])$/u.test(value) ? JSON.stringify(value) : String(value);
-  return text.length > VALUE_CHARS_SHOWN ? `${text.slice(0, VALUE_CHARS_SHOWN)}…` : text;
+  return text.length > VALUE_CHARS_SHOWN ? sentence`${showAsIs(text.slice(0, VALUE_CHARS_SHOWN))}…` : showAsIs(text);
 }
 
 /** Whether an event has a drawn field only as the end of a longer path, as it has `number` in `card.number`. */
@@ -56,8 +65,10 @@ export function isEndOfPath({ attributes = {} }: TraceEvent, field: string): boo
 const foldedEndOf = memoize((path) => (path.includes('.') ? foldValueName(path.replace(/^.*\./su, '')) : null));
 
 /** Like `showValue`, for a field that `contract` compares. A drawn `number` does not allow showing `card.number`. */
-export const showDrawn = ({ values }: Contract, names: string, value: Attribute): string =>
-  values?.hidden.some((field) => foldValueName(names).includes(field)) === true ? MASK : showValue(names, value);
+export const showDrawn = ({ values }: Contract, names: string, value: Attribute): ShownText =>
+  values?.hidden.some((field) => foldValueName(names).includes(field)) === true
+    ? sentence`${MASK}`
+    : showValue(names, value);
 
 /** The fields of an event that marks replace, as they were recorded, and its label with the values of the drawn fields. */
 export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | 'attributes' | 'shown'> {

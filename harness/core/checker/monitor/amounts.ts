@@ -1,4 +1,5 @@
 /** Compares what a diagram says about replicas with the numbers of a run. */
+import { joined, sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import { counted } from '../../base/text/index.ts';
 import type { Balance, Contract, FlowStep } from '../../contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
@@ -27,7 +28,7 @@ export function checkAmounts({ flow, messages }: Contract, run: SourceRun, { tak
 export function falseClaims({ drawn }: Contract, claims: readonly ClaimResult[]): Violation[] {
   return claims.flatMap(({ arrow, result }): Violation[] => {
     if (typeof result === 'string') return [];
-    const text = `${nameArrow(drawn, arrow)} ${result.text}`;
+    const text = sentence`${nameArrow(drawn, arrow)} ${result.text}`;
     return [
       {
         kind: result.kind,
@@ -45,7 +46,7 @@ export function falseClaims({ drawn }: Contract, claims: readonly ClaimResult[])
 function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {
   if (guard === undefined || shortfall === undefined) return guard && 'unknown';
   const actual: Balance = shortfall > 0 ? 'too few' : 'too many';
-  const text = `happened when the pods were ${actual}, but its branch is for pods that are ${guard}`;
+  const text = sentence`happened when the pods were ${actual}, but its branch is for pods that are ${guard}`;
   return actual === guard ? 'holds' : { kind: 'wrong-branch', text };
 }
 
@@ -60,23 +61,27 @@ function checkCount(step: FlowStep, { objects, size, total }: Amounts, { isCompl
   const factor = { change: 1, 'affected pod': size, pod: total }[count.per];
   if (objects === undefined || factor === undefined) return withoutNumber(step);
   const [min, max] = [count.min * factor, (count.max ?? Infinity) * factor];
-  const textOf = (bound: string): string =>
-    `happened to ${counted(objects.length, 'object')}, not to ${min === max ? min : bound}`;
-  if (objects.length < min) return isComplete ? { kind: 'missing', text: textOf(`at least ${min}`) } : 'unknown';
-  return objects.length > max ? { kind: 'repeated', text: textOf(`at most ${max}`) } : 'holds';
+  const textOf = (bound: ShownText): ShownText =>
+    sentence`happened to ${showAsIs(counted(objects.length, 'object'))}, not to ${min === max ? min : bound}`;
+  if (objects.length < min)
+    return isComplete ? { kind: 'missing', text: textOf(sentence`at least ${min}`) } : 'unknown';
+  return objects.length > max ? { kind: 'repeated', text: textOf(sentence`at most ${max}`) } : 'holds';
 }
 
 function checkRunning({ running }: FlowStep, { runningMax }: Amounts, { isComplete }: SourceRun): Result {
   if (running === undefined) return undefined;
   if (runningMax === undefined) return 'unknown';
   if (running <= runningMax) return 'holds';
-  const text = `reports ${counted(running, 'running pod')}, but at most ${runningMax} ran`;
+  const text = sentence`reports ${showAsIs(counted(running, 'running pod'))}, but at most ${runningMax} ran`;
   return isComplete ? { kind: 'wrong-value', text } : 'unknown';
 }
 
 function checkDesired(step: FlowStep, { desired = [] }: Amounts, { isComplete }: SourceRun): Result {
   if (step.desired === undefined) return undefined;
   if (desired.includes(step.desired)) return 'holds';
-  const text = `set the replicas to ${[...new Set(desired)].join(' and ')}, not to ${step.desired}`;
+  const text = sentence`set the replicas to ${joined(
+    [...new Set(desired)].map((count) => sentence`${count}`),
+    ' and ',
+  )}, not to ${step.desired}`;
   return desired.length > 0 && isComplete ? { kind: 'wrong-value', text } : 'unknown';
 }

@@ -1,4 +1,5 @@
 /** Names the earlier event that explains a violation: the reply that chose a branch, the end of a loop, or a retry. */
+import { sentence, type ShownText } from '../../base/secrets/index.ts';
 import { shownLabel, type Contract } from '../../contract/index.ts';
 import { effectOf } from '../../operations/index.ts';
 import type { Violation } from '../../verdict/index.ts';
@@ -39,7 +40,11 @@ function operandsAround({ fragments = [] }: Contract, arrow: number | null | und
 }
 
 /** Describes a violation whose arrow is in a different branch than the one that an earlier reply's status selected. */
-function otherBranchText(contract: Contract, violation: Violation, earlier: readonly Consumed[]): string | undefined {
+function otherBranchText(
+  contract: Contract,
+  violation: Violation,
+  earlier: readonly Consumed[],
+): ShownText | undefined {
   const { drawn, messages, guards = [], fragments = [] } = contract;
   const [taken, expected] = [
     operandsAround(contract, violation.arrow),
@@ -60,12 +65,12 @@ function otherBranchText(contract: Contract, violation: Violation, earlier: read
   if (deciding === undefined || status === undefined) return undefined;
   const reply = messages.find((message) => message.drawn === deciding.arrow);
   const call = nameArrow(drawn, messages[reply?.replyOf ?? -1]?.drawn ?? deciding.arrow);
-  const why = `${call} got status ${statusText(status)}, which leads to another branch`;
-  return `${nameArrow(drawn, violation.arrow)} is not possible here: ${why}${expectedText(violation, drawn)}`;
+  const why = sentence`${call} got status ${statusText(status)}, which leads to another branch`;
+  return sentence`${nameArrow(drawn, violation.arrow)} is not possible here: ${why}${expectedText(violation, drawn)}`;
 }
 
 /** Describes an arrow that repeats after a later arrow has already ended its loop. */
-function endedLoopText(contract: Contract, { arrow }: Violation, earlier: readonly Consumed[]): string | undefined {
+function endedLoopText(contract: Contract, { arrow }: Violation, earlier: readonly Consumed[]): ShownText | undefined {
   const { drawn, fragments = [] } = contract;
   const loop = [...operandsAround(contract, arrow).keys()].findLast((one) => fragments[one]?.kind === 'loop');
   if (loop === undefined || arrow === null) return undefined;
@@ -73,7 +78,7 @@ function endedLoopText(contract: Contract, { arrow }: Violation, earlier: readon
   const since = earlier.slice(earlier.findLastIndex((one) => one.arrow === arrow) + 1);
   const ending = since.length < earlier.length ? since.find((one) => isBelow(one.arrow)) : undefined;
   if (ending === undefined) return undefined;
-  return `${nameArrow(drawn, arrow)} happened after ${nameArrow(drawn, ending.arrow)}, which must wait for the end of its loop`;
+  return sentence`${nameArrow(drawn, arrow)} happened after ${nameArrow(drawn, ending.arrow)}, which must wait for the end of its loop`;
 }
 
 /** The drawn writes that succeeded in the call that got this error, and again when its caller retried it. */
@@ -102,12 +107,12 @@ function repeatedWrites(
       );
     });
   const before = writesIn(first);
-  const why = `${nameArrow(drawn, first.arrow)} was retried after status ${statusText(statusOf(reply), shownLabel(drawn, reply))}`;
+  const why = sentence`${nameArrow(drawn, first.arrow)} was retried after status ${statusText(statusOf(reply), shownLabel(drawn, reply))}`;
   return writesIn(retry)
     .filter((write) => before.some((one) => isSame(one, write)))
     .slice(0, 1)
     .map(({ arrow, event }) => {
-      const text = `${nameArrow(drawn, arrow)} happened twice, because ${why}`;
+      const text = sentence`${nameArrow(drawn, arrow)} happened twice, because ${why}`;
       return {
         kind: 'repeated',
         topic: 'retry',

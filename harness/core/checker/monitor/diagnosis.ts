@@ -1,3 +1,4 @@
+import { sentence } from '../../base/secrets/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { messageOf } from '../algebra/occurrence.ts';
@@ -88,7 +89,7 @@ function addTexts(context: InstanceContext, run: Run, violations: readonly Viola
     const hint = hints.has(repeat.hint) || machine.contract.isBindingShipped ? '' : repeat.hint;
     hints.add(hint);
     const topic = hint === '' ? 'open-iteration' : 'overlap-hint';
-    return { ...violation, ...(repeat.isIterationOpen && { topic }), text: `${repeat.text}${hint}` };
+    return { ...violation, ...(repeat.isIterationOpen && { topic }), text: sentence`${repeat.text}${hint}` };
   });
 }
 

@@ -1,3 +1,4 @@
+import { sentence, showAsIs } from '../../base/secrets/index.ts';
 import { namesRead, shownLabel, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
@@ -34,7 +35,7 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
       text: missingJoinText(machine.contract, name, sourced),
     };
   if (match.difference !== undefined) {
-    const text = `${name} never happened as drawn: the message in line ${sourced.line} has ${match.difference}`;
+    const text = sentence`${name} never happened as drawn: the message in line ${sourced.line} has ${match.difference}`;
     return { ...violation, event, mustFollow: null, expected: [arrow], text };
   }
   if (unmet !== undefined) {
@@ -57,8 +58,8 @@ function withNearestLabel(violation: Violation, contract: Contract, candidates: 
   const { event, line } = nearest.sourced;
   // An index keeps few fields of a native event, so those do not decide what is shown.
   const sent = shownLabel(contract, event.span === undefined ? { ...event, attributes: {} } : event);
-  const labels = `the wanted label is "${nearest.wanted.label}", and the nearest one sent is "${sent}" (trace line ${line})`;
-  return { ...violation, text: `${nameArrow(contract.drawn, violation.arrow)} never happened: ${labels}` };
+  const labels = sentence`the wanted label is "${showAsIs(nearest.wanted.label)}", and the nearest one sent is "${sent}" (trace line ${line})`;
+  return { ...violation, text: sentence`${nameArrow(contract.drawn, violation.arrow)} never happened: ${labels}` };
 }
 
 /** Whether an event that nearly matches may be one of this instance. */

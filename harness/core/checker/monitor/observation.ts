@@ -1,3 +1,4 @@
+import type { ShownText } from '../../base/secrets/index.ts';
 import type { ViolationKind } from '../../verdict/index.ts';
 import type { Occurrence } from '../algebra/occurrence.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -24,5 +25,5 @@ export interface ConstraintViolation {
   readonly mustFollow: number | null;
   readonly matchedEvent: MatchedEvent | null;
   /** Replaces the default text, given the names of both arrows. */
-  readonly text?: (arrow: string, other: string) => string;
+  readonly text?: (arrow: ShownText, other: ShownText) => ShownText;
 }

@@ -1,4 +1,5 @@
 /** Describes an early reply that also has another status than its arrow. */
+import { sentence, type ShownText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { isQuoted } from '../violations/excerpt.ts';
@@ -15,10 +16,10 @@ export function withOtherStatus(
   if (event?.status === undefined || mustFollow === null) return violation;
   const reply = consumed().find((one) => isQuoted(one.event.sourced, event));
   if (reply?.event.messages.length !== 0) return violation;
-  const had = `the reply had status ${statusText(event.status)} instead of ${nameArrow(drawn, reply.arrow)}`;
-  const texts: Partial<Record<Violation['kind'], string>> = {
-    missing: `${nameArrow(drawn, arrow)} never happened, and ${had}`,
-    'out-of-order': `${had}, and came before ${nameArrow(drawn, mustFollow)}`,
+  const had = sentence`the reply had status ${statusText(event.status)} instead of ${nameArrow(drawn, reply.arrow)}`;
+  const texts: Partial<Record<Violation['kind'], ShownText>> = {
+    missing: sentence`${nameArrow(drawn, arrow)} never happened, and ${had}`,
+    'out-of-order': sentence`${had}, and came before ${nameArrow(drawn, mustFollow)}`,
   };
   return { ...violation, text: texts[kind] ?? violation.text };
 }

@@ -1,3 +1,4 @@
+import type { ShownText } from '../../base/secrets/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Violation, ViolationKind } from '../../verdict/index.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
@@ -41,16 +42,16 @@ export class ViolationLog {
   }
 
   /** Reports an event that breaks a rule other than the message order. */
-  addRule(letter: Letter, kind: ViolationKind, message: number | null, text: string): void {
+  addRule(letter: Letter, kind: ViolationKind, message: number | null, text: ShownText): void {
     this.violations.push(this.#ruleViolation(letter, kind, message, text));
   }
 
   /** Reports an attempt too many, or a write that two attempts made. */
-  addRetryRule(letter: Letter, message: number, text: string): void {
+  addRetryRule(letter: Letter, message: number, text: ShownText): void {
     this.violations.push({ ...this.#ruleViolation(letter, 'repeated', message, text), topic: 'retry' });
   }
 
-  #ruleViolation(letter: Letter, kind: ViolationKind, message: number | null, text: string): Violation {
+  #ruleViolation(letter: Letter, kind: ViolationKind, message: number | null, text: ShownText): Violation {
     const arrow = message === null ? null : arrowOf(this.#machine, message);
     const isErrorReply = kind === 'wrong-status' && this.#machine.contract.messages[message ?? -1]?.kind === 'reply';
     // The arrows to list as expected instead: none for a forbidden event or a repeated write, and for an error reply

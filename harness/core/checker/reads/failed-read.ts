@@ -1,4 +1,5 @@
 /** The words and the picture of a read that breaks a promise. */
+import { joined, sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import {
@@ -80,17 +81,21 @@ function rowsOf(
   ];
 }
 
-const durationText = (ms: number): string => (ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`);
+const durationText = (ms: number): ShownText =>
+  ms < 1000 ? sentence`${Math.round(ms)} ms` : sentence`${showAsIs((ms / 1000).toFixed(1))} s`;
 
-function textOf({ topic, read, client, isConfirmed }: FailedRead, faults: FaultFacts | undefined): string {
+function textOf({ topic, read, client, isConfirmed }: FailedRead, faults: FaultFacts | undefined): ShownText {
   const [title, deed] = WORDS[topic];
-  const end = [isConfirmed ? 'was confirmed' : 'ended unconfirmed', ...(faults ? [whenText(client, faults)] : [])];
+  const end = [
+    isConfirmed ? sentence`was confirmed` : sentence`ended unconfirmed`,
+    ...(faults ? [whenText(client, faults)] : []),
+  ];
   const later = durationText(Math.max(0, read.ms - client.ms));
-  return `${title}: ${client.run} ${end.join(' ')}, but ${later} later ${read.member} ${deed}`;
+  return sentence`${title}: ${showAsIs(client.run)} ${joined(end, ' ')}, but ${later} later ${showAsIs(read.member)} ${deed}`;
 }
 
 /** `12 ms before the crash of redis at "OK"`. */
-function whenText({ ms }: ReadClient, faults: FaultFacts): string {
+function whenText({ ms }: ReadClient, faults: FaultFacts): ShownText {
   const sinceMs = ms - Number(faults.events.find(isStrike)?.ms);
-  return `${durationText(Math.abs(sinceMs))} ${sinceMs < 0 ? 'before' : 'after'} ${strikesText(faults)}`;
+  return sentence`${durationText(Math.abs(sinceMs))} ${sinceMs < 0 ? 'before' : 'after'} ${strikesText(faults)}`;
 }

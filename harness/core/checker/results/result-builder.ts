@@ -1,4 +1,4 @@
-import { EMPTY_RUN, type Finding, type InstanceVerdict, type Outcome } from '../../verdict/index.ts';
+import { EMPTY_RUN, type Finding, type InstanceVerdict, type Violation, type Outcome } from '../../verdict/index.ts';
 import { UNMATCHED_ROWS } from '../summary/unmatched.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { Items, PartitionResult, Row, Total } from './partition-result.ts';
@@ -102,7 +102,7 @@ export class ResultBuilder {
     { outcome, finding, reason, events, taken, sharedChoices, violations: all }: InstanceVerdict,
     count: number,
   ): void {
-    const violations = all.map(({ kind, arrow, mustFollow }) => ({
+    const violations = all.map(({ kind, arrow, mustFollow }): Violation => ({
       kind,
       arrow,
       mustFollow,

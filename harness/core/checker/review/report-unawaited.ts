@@ -1,4 +1,5 @@
 /** Reports each reply that was sent while a nested call was still open. */
+import { sentence, type ShownText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -19,8 +20,8 @@ export function reportUnawaited(found: FoundRuns, findings: Findings, eventsOf: 
   return findings.instances;
 }
 
-const unawaitedText = (contract: Contract, { callMessage, replyMessage }: Unawaited): string =>
-  `the reply ${messageText(contract, replyMessage)} was sent while the call ${messageText(contract, callMessage)} was still open`;
+const unawaitedText = (contract: Contract, { callMessage, replyMessage }: Unawaited): ShownText =>
+  sentence`the reply ${messageText(contract, replyMessage)} was sent while the call ${messageText(contract, callMessage)} was still open`;
 
 function warnOfUnawaited({ plan, warnings }: FoundRuns, unawaited: Unawaited): void {
   const fix = 'if the call must finish first, await it; if not, draw it as an async arrow';

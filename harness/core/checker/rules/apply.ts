@@ -1,4 +1,5 @@
 /** Puts the results of the rules into the findings of a check in memory, and into those of merged shards. */
+import { sentence, showAsIs } from '../../base/secrets/index.ts';
 import { eventPlace, hasOneDomain, type Trace } from '../../trace/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -52,7 +53,7 @@ export function withRulesAcross(findings: Findings, shards: readonly (readonly S
   const pairs = shards.length < 2 ? [] : pairsAcross(shards, contract.rules ?? []);
   const broken = pairs.flatMap(({ rule, isBroken, one, other }) => {
     const violation = violationOfRule(contract, rule, other, [
-      `also happened in ${eventPlace(one.event)}`,
+      sentence`also happened in ${showAsIs(eventPlace(one.event))}`,
       other.shown,
     ]);
     const excerpt = [

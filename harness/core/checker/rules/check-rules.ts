@@ -15,7 +15,7 @@ import { orderOf, orderOfTimes, type Order } from './order.ts';
 import { pairsIn, type Pair } from './pairs.ts';
 import { RunReader, type RuleRun } from './runs.ts';
 import { savedMarksOf } from './shards.ts';
-import { MASK } from '../../base/secrets/index.ts';
+import { MASK, sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 
 /** What a run that breaks a rule gets. */
 export type Breach = Pick<InstanceVerdict, 'violations' | 'excerpt'>;
@@ -65,10 +65,10 @@ export function violationOfRule(
   contract: Contract,
   rule: Rule,
   { arrow, event }: Pick<Violation, 'arrow' | 'event'>,
-  [fault, group]: readonly [fault: string, group: string],
+  [fault, group]: readonly [fault: ShownText, group: string],
 ): Violation {
   const { text, file, line } = rule;
-  const broken = `which breaks "${text}" (${placeName(contract, rule)})${group === '' ? '' : ` for ${group}`}`;
+  const broken = sentence`which breaks "${showAsIs(text)}" (${showAsIs(placeName(contract, rule))})${group === '' ? '' : sentence` for ${showAsIs(group)}`}`;
   return {
     kind: checkOf(rule).violation,
     arrow,
@@ -76,7 +76,7 @@ export function violationOfRule(
     mustFollow: null,
     expected: [],
     rule: { text, file, line },
-    text: `"${contract.drawn[Number(arrow)]?.text}" ${fault}, ${broken}`,
+    text: sentence`"${showAsIs(contract.drawn[Number(arrow)]?.text)}" ${fault}, ${broken}`,
   };
 }
 
@@ -164,7 +164,7 @@ class RuleChecker {
       rule,
       earlier,
       later,
-      `"${this.#contract.drawn[Number(arrow)]?.text}" (${eventPlace(event)})`,
+      sentence`"${showAsIs(this.#contract.drawn[Number(arrow)]?.text)}" (${showAsIs(eventPlace(event))})`,
       (field, mark) => this.#orderedText(field, mark),
     );
     const others = earlier.run === later.run ? [] : this.#rowsAround(earlier);
@@ -204,8 +204,10 @@ class RuleChecker {
   }
 
   /** A number that a rule orders, such as a fencing token, is no secret. */
-  #orderedText(field: string, { run, value = '' }: Mark): string {
-    return new RunReader(run, this.#contract, this.#trace.eventAt).isHidden(field) ? MASK : showValue('', value);
+  #orderedText(field: string, { run, value = '' }: Mark): ShownText {
+    return new RunReader(run, this.#contract, this.#trace.eventAt).isHidden(field)
+      ? sentence`${MASK}`
+      : showValue('', value);
   }
 
   #groupText({ per }: Rule, { run, step }: Mark): string {

@@ -1,4 +1,5 @@
 /** The check of each kind of rule, with its failure message. */
+import { sentence, showAsIs } from '../../base/secrets/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import type { Rule } from '../../contract/index.ts';
 import { order as compareValues } from '../matching/numbers.ts';
@@ -24,7 +25,7 @@ const CHECKS: Checks = {
     marksOf: ({ arrow }, setting) => stepsOf(setting, [arrow]).map((step) => markOf(setting, step, 'send')),
     judge: () => 'broken',
     replaces: () => true,
-    message: (_rule, _earlier, _later, other) => `had already happened, in ${other}`,
+    message: (_rule, _earlier, _later, other) => sentence`had already happened, in ${other}`,
   },
   'never-decreases': {
     violation: 'wrong-value',
@@ -46,8 +47,8 @@ const CHECKS: Checks = {
     replaces: (earlier, later, { isBefore }) => signOf(earlier, later) <= 0 && isBefore(earlier.start, later.start),
     message({ field }, earlier, later, other, show) {
       // Every output masks `token=3` as a credential, but a number that a rule orders is none.
-      const name = isSecretField(field) ? `${field} ` : `${field}=`;
-      return `has ${name}${show(field, later)}, after ${name}${show(field, earlier)} in ${other}`;
+      const name = sentence`${showAsIs(field)}${isSecretField(field) ? ' ' : '='}`;
+      return sentence`has ${name}${show(field, later)}, after ${name}${show(field, earlier)} in ${other}`;
     },
   },
   'none-after': {
@@ -66,7 +67,7 @@ const CHECKS: Checks = {
       return earlier.value === true ? 'broken' : 'holds';
     },
     replaces: (earlier, later, { isBefore }) => earlier.value === later.value && isBefore(earlier.start, later.start),
-    message: (_rule, _earlier, _later, other) => `was sent after ${other}`,
+    message: (_rule, _earlier, _later, other) => sentence`was sent after ${other}`,
   },
   within: WITHIN,
   'at-least': AT_LEAST,
@@ -81,7 +82,7 @@ const CHECKS: Checks = {
         const since = stepsOf(setting, arrows).findLast((one) => one < step) ?? -1;
         const own = stepsOf(setting, answers).filter((answer) => answer > since && counts(answer));
         const { size } = new Set(own.map((answer) => reader.eventOf(answer).event.from));
-        return size < limit ? [] : { step, text: `happened although ${size} had answered` };
+        return size < limit ? [] : { step, text: sentence`happened although ${size} had answered` };
       });
     },
   },

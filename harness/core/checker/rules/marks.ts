@@ -1,4 +1,5 @@
 /** What the check of a rule looks at, and what it yields. */
+import type { ShownText } from '../../base/secrets/index.ts';
 import type { Contract, Rule } from '../../contract/index.ts';
 import type { Attribute } from '../../trace/index.ts';
 import type { ViolationKind } from '../../verdict/index.ts';
@@ -42,7 +43,7 @@ export interface Doubt {
 
 /** A step of one run that breaks a rule. For a limit, `start` is where it begins, and `missing` an arrow that never came. */
 export interface Break {
-  readonly text: string;
+  readonly text: ShownText;
   readonly start?: number;
   readonly missing?: number;
 }
@@ -71,9 +72,9 @@ export interface PairCheck<Own extends Rule = Rule> {
     rule: Own,
     earlier: Mark,
     later: Mark,
-    other: string,
-    show: (field: string, mark: Mark) => string,
-  ) => string;
+    other: ShownText,
+    show: (field: string, mark: Mark) => ShownText,
+  ) => ShownText;
 }
 
 /** A rule within one run. */

@@ -1,4 +1,5 @@
 /** The checks of `N at a time`: for the runs in a `critical` fragment, and for the passes of a loop. */
+import { sentence } from '../../base/secrets/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
 import type { Rule } from '../../contract/index.ts';
 import { arrowAt, pointOf, stepsOf, type Judgment, type Mark, type PairCheck, type Setting } from './marks.ts';
@@ -28,7 +29,7 @@ export const SECTIONS: PairCheck<Sections> = {
     earlier.run === later.run || eventOf(earlier) === eventOf(later) ? 'holds' : overlapOf(earlier, later, order),
   replaces: hasLeft,
   message: ({ most = 1 }, _earlier, _later, other) =>
-    `happened while the run of ${other} ${most === 1 ? 'was' : `and ${most - 1} more were`} still inside the fragment`,
+    sentence`happened while the run of ${other} ${most === 1 ? 'was' : sentence`and ${most - 1} more were`} still inside the fragment`,
 };
 
 const UNKNOWN_COPY =
@@ -51,7 +52,7 @@ export const PASSES: PairCheck<Passes> = {
   judge: (_, earlier, later, order) => overlapOf(earlier, later, order),
   replaces: hasLeft,
   message: ({ most }, _earlier, _later, other) =>
-    `began a pass while ${most === 1 ? `that of ${other} was` : `${most} others were`} still open`,
+    sentence`began a pass while ${most === 1 ? sentence`that of ${other} was` : sentence`${most} others were`} still open`,
 };
 
 /** The first and the last step of each time that a run is in a fragment. */

@@ -1,4 +1,5 @@
 /** The checks of `within` and `at least`. */
+import { sentence, showAsIs } from '../../base/secrets/index.ts';
 import { countWhile } from '../../base/collections/index.ts';
 import type { Rule } from '../../contract/index.ts';
 import type { Elapsed, SourcedEvent, Stamp } from '../../trace/index.ts';
@@ -54,7 +55,7 @@ function faultBetween(start: number, step: number, allowed: Elapsed, setting: Se
   const fits = (events: Ends): boolean => compare(...stampsOf(events, clocks), allowed, clocks) !== 'broken';
   if (rivalsOf(start, step, setting).some(fits))
     return [{ step, doubt: 'an event does not say which run it is of, and a similar one would keep the rule' }];
-  const text = `came ${duration(Math.max(0, other.timeMs - one.timeMs))} after "${arrowAt(setting, start)?.text}"`;
+  const text = sentence`came ${duration(Math.max(0, other.timeMs - one.timeMs))} after "${showAsIs(arrowAt(setting, start)?.text)}"`;
   return [{ step, start, text }];
 }
 
@@ -129,6 +130,6 @@ function faultSince(start: number, { arrow, maxMs }: Within, setting: Setting): 
     .find(({ timeMs }) => !Number.isNaN(timeMs));
   if (stamp === undefined) return [];
   const last = clocks.endOfLog(stamp);
-  const text = `did not come after "${first?.text}", although the trace continues for ${duration(last.timeMs - stamp.timeMs)}`;
+  const text = sentence`did not come after "${showAsIs(first?.text)}", although the trace continues for ${duration(last.timeMs - stamp.timeMs)}`;
   return clocks.duration(stamp, last).minMs > maxMs + ROUNDING_MS ? [{ step: start, start, text, missing: arrow }] : [];
 }

@@ -1,3 +1,4 @@
+import { sentence, showAsIs } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { messageOf, type Occurrence } from '../algebra/ordering.ts';
@@ -10,7 +11,7 @@ import type { LogModel } from './model.ts';
 import type { LogProgress } from './progress.ts';
 import type { SearchResult } from './search.ts';
 
-const TRUNCATION_HINT = 'the logs contain only the start of a run (use --cut if they are truncated)';
+const TRUNCATION_HINT = sentence`the logs contain only the start of a run (use --cut if they are truncated)`;
 
 /**
  * Explains why logs violate. Looks first for a log that violates on its own, then for the entry that no interleaving
@@ -23,7 +24,7 @@ export function diagnose(model: LogModel, entries: EntriesByLog, furthest: reado
     const entry = progress === null ? undefined : logEntries[progress.position];
     if (progress === null || entry === undefined) continue;
     const violation = entryViolation(model.contract, logEntries, progress);
-    const text = `${violation.text}: the log of ${model.logs[log]?.name ?? ''} violates the diagram on its own`;
+    const text = sentence`${violation.text}: the log of ${showAsIs(model.logs[log]?.name)} violates the diagram on its own`;
     return { violation: { ...violation, text }, log };
   }
   const cut = model.isTruncated ? null : model.search(entries, { isTruncated: true });
@@ -35,7 +36,7 @@ export function diagnose(model: LogModel, entries: EntriesByLog, furthest: reado
       model,
       entries,
       progresses,
-      `there may be further violations (limit exceeded: ${cut.bound})`,
+      sentence`there may be further violations (limit exceeded: ${showAsIs(cut.bound)})`,
     );
   const reached = cut?.outcome === 'violates' ? cut.furthest : furthest;
   const stuck = entries.flatMap((logEntries, log) => logEntries[reached[log] ?? 0] ?? []);
@@ -43,9 +44,9 @@ export function diagnose(model: LogModel, entries: EntriesByLog, furthest: reado
   if (first === undefined) return diagnoseMissing(model, entries, progresses, TRUNCATION_HINT);
   const total = entries.reduce((sum, logEntries) => sum + logEntries.length, 0);
   const explained = reached.reduce((sum, position) => sum + position, 0);
-  const reason = `no interleaving of the logs conforms to the diagram (the longest conforming prefix found has ${explained} of ${total} events)`;
+  const reason = sentence`no interleaving of the logs conforms to the diagram (the longest conforming prefix found has ${explained} of ${total} events)`;
   const [arrow, event] = [arrowOf(model.contract, first), quote(first.matched.sourced)];
-  const text = `${nameArrow(model.contract.drawn, arrow)} is not possible here: ${reason}`;
+  const text = sentence`${nameArrow(model.contract.drawn, arrow)} is not possible here: ${reason}`;
   return { violation: { kind: 'unexpected', arrow, event, mustFollow: null, expected: [], text }, log: null };
 }
 
@@ -105,6 +106,6 @@ export function secondRunViolation(model: LogModel, entries: EntriesByLog, singl
   const entry = entries.flatMap((logEntries, log) => logEntries[furthest[log] ?? 0] ?? [])[0];
   const arrow = entry === undefined ? null : arrowOf(model.contract, entry);
   const event = entry === undefined ? null : quote(entry.matched.sourced);
-  const text = `${nameArrow(model.contract.drawn, arrow)} belongs to a second run, but the binding sets runs: once`;
+  const text = sentence`${nameArrow(model.contract.drawn, arrow)} belongs to a second run, but the binding sets runs: once`;
   return { kind: 'repeated', arrow, event, mustFollow: null, expected: [], text };
 }

@@ -1,3 +1,4 @@
+import { sentence, type ShownText } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
@@ -17,7 +18,7 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
   for (const { rules, sourced } of events) {
     if (rules === undefined) continue;
     const { id, replyTo } = sourced.event;
-    const report = (kind: 'forbidden' | 'wrong-status' | 'repeated', message: number | null, text: string): void => {
+    const report = (kind: 'forbidden' | 'wrong-status' | 'repeated', message: number | null, text: ShownText): void => {
       const arrow = message === null ? null : (contract.messages[message]?.drawn ?? null);
       const name = JSON.stringify([text, id ?? replyTo ?? [sourced.source, sourced.line]]);
       if (!found.has(name))
@@ -51,7 +52,7 @@ export function wrongStatuses(contract: Contract, events: readonly MatchedEvent[
       if (contract.messages[message]?.receipt === 'never')
         return { ...violation, kind: 'unexpected', text: notLostText(contract, message) };
       const status = statusOf(sourced.event) ?? 'unknown';
-      const text = `${nameArrow(contract.drawn, arrow)} came with status ${status}, which the diagram does not allow`;
+      const text = sentence`${nameArrow(contract.drawn, arrow)} came with status ${status}, which the diagram does not allow`;
       const possible = wrongStatus.map((other) => contract.messages[other]?.drawn ?? -1);
       return { ...violation, kind: 'wrong-status', expected: [...new Set(possible)].sort((a, b) => a - b), text };
     });

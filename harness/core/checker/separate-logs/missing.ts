@@ -1,3 +1,4 @@
+import { sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/ordering.ts';
 import { nameArrow } from '../violations/messages.ts';
@@ -22,7 +23,7 @@ export function diagnoseMissing(
   model: LogModel,
   entries: EntriesByLog,
   progresses: readonly (LogProgress | null)[],
-  reason: string,
+  reason: ShownText,
 ): Diagnosis {
   const incomplete = progresses.flatMap((progress, log) => {
     if (progress === null || progress.isComplete) return [];
@@ -31,8 +32,8 @@ export function diagnoseMissing(
   });
   const found = firstInDiagram(model, incomplete) ?? unrecordedEnd(model, entries) ?? unbalancedEnd(model, entries);
   const arrow = found === null ? null : model.arrowOf(found.occurrence);
-  const problem = found === null ? 'the logs are not a complete run of the diagram' : missingText(model, found);
-  const text = `${problem}: ${reason}`;
+  const problem = found === null ? sentence`the logs are not a complete run of the diagram` : missingText(model, found);
+  const text = sentence`${problem}: ${reason}`;
   const expected = arrow === null ? [] : [arrow];
   return {
     violation: { kind: 'missing', arrow, event: null, mustFollow: null, expected, text },
@@ -85,7 +86,7 @@ function endOfArrow(model: LogModel, occurrence: Occurrence): number {
   return 2 * (model.arrowOf(occurrence) ?? -1) + (isReceipt(occurrence) ? 1 : 0);
 }
 
-function missingText(model: LogModel, { occurrence, log }: MissingEnd): string {
+function missingText(model: LogModel, { occurrence, log }: MissingEnd): ShownText {
   const { terms } = model.interaction;
   const name = nameArrow(model.contract.drawn, model.arrowOf(occurrence));
   const { name: owner = '', source = null } = model.logs[log] ?? {};
@@ -93,7 +94,7 @@ function missingText(model: LogModel, { occurrence, log }: MissingEnd): string {
   const canObserve = (end: Occurrence): boolean => terms.sets.has(model.observable[log] ?? 0, end);
   const isOneEnd = !canObserve(sendOf(message)) || !canObserve(receiptOf(message));
   const end = isReceipt(occurrence) ? 'the receipt of ' : 'the sending of ';
-  return `${isOneEnd ? end : ''}${name} is missing from the log of ${owner}${source === null ? '' : ` (${source})`}`;
+  return sentence`${isOneEnd ? end : ''}${name} is missing from the log of ${showAsIs(owner)}${source === null ? '' : sentence` (${showAsIs(source)})`}`;
 }
 
 /** The first by arrow, with each send before its receipt. */

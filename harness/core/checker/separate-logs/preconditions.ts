@@ -1,3 +1,4 @@
+import { sentence } from '../../base/secrets/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { endsOn } from '../algebra/occurrence.ts';
@@ -43,8 +44,8 @@ export function preconditionViolations(model: LogModel, events: readonly Matched
     message === null ? null : (messages[message]?.drawn ?? null);
   return unmetPreconditions(model, events).map(({ message, before }) => {
     const [arrow, mustFollow] = [arrowOfMessage(message), arrowOfMessage(before)];
-    const late = mustFollow === null ? '' : ` before ${nameArrow(drawn, mustFollow)}`;
-    const text = `${nameArrow(drawn, arrow)} is missing: it is in none of the logs${late}`;
+    const late = mustFollow === null ? '' : sentence` before ${nameArrow(drawn, mustFollow)}`;
+    const text = sentence`${nameArrow(drawn, arrow)} is missing: it is in none of the logs${late}`;
     return { kind: 'missing', arrow, event: null, mustFollow, expected: arrow === null ? [] : [arrow], text };
   });
 }

@@ -1,3 +1,4 @@
+import { sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import { placeName, type Contract, type DrawnArrow } from '../../contract/index.ts';
 import { subjectOf } from '../../verdict/index.ts';
 
@@ -6,11 +7,11 @@ export const NAMED_MAX = 5;
 const WARNINGS_MAX = 10;
 
 /** Names an arrow in a warning: `line 18 "bind pod"`. */
-export const arrowText = (contract: Contract, arrow: DrawnArrow | undefined): string =>
-  `${placeName(contract, arrow)}${arrow === undefined || arrow.text === '' ? '' : ` "${arrow.text}"`}`;
+export const arrowText = (contract: Contract, arrow: DrawnArrow | undefined): ShownText =>
+  sentence`${showAsIs(placeName(contract, arrow))}${arrow === undefined || arrow.text === '' ? '' : sentence` "${showAsIs(arrow.text)}"`}`;
 
 /** Names the arrow of a contract message. */
-export const messageText = (contract: Contract, message: number | undefined): string =>
+export const messageText = (contract: Contract, message: number | undefined): ShownText =>
   arrowText(contract, contract.drawn[contract.messages[message ?? -1]?.drawn ?? -1]);
 
 /** Names the first few of these arrows, in diagram order. */

@@ -1,3 +1,4 @@
+import { sentence, showAsIs, type ShownText } from '../../base/secrets/index.ts';
 import {
   childrenOf,
   holdsConcurrent,
@@ -12,7 +13,7 @@ import type { Violation } from '../../verdict/index.ts';
 import { enclosingLoops, type Loop } from '../algebra/paths.ts';
 import { nameArrow } from './messages.ts';
 
-const EACH_HINT = '; if iterations may overlap, add to the binding: ';
+const EACH_HINT = sentence`; if iterations may overlap, add to the binding: `;
 
 interface Repetition {
   /** How many times the run has consumed the message. */
@@ -29,7 +30,7 @@ export function loopOverlapText(
   contract: Contract,
   { kind, arrow, mustFollow, expected }: Violation,
   { count, hasOwnIterations }: Repetition,
-): { readonly text: string; readonly hint: string; readonly isIterationOpen?: true } | null {
+): { readonly text: ShownText; readonly hint: ShownText; readonly isIterationOpen?: true } | null {
   const { term, messages, drawn, fragments = [], parameters, key } = contract;
   const arrowsOf = (all: readonly number[]): readonly (number | undefined)[] =>
     all.map((message) => messages[message]?.drawn);
@@ -58,26 +59,26 @@ export function loopOverlapText(
     const hasBreak = nodesOf(loop).some((node) => node.kind === 'break');
     if (outer !== loop || hasBreak || text === '' || nextText === '' || !areAdjacent(term, loop, next)) return null;
     return {
-      text: `${nameArrow(drawn, arrow)} happened again after ${name} had ended: later messages had already started`,
-      hint: `; if the loops run concurrently, add to the binding: concurrent: ${JSON.stringify([text, nextText])}`,
+      text: sentence`${nameArrow(drawn, arrow)} happened again after ${name} had ended: later messages had already started`,
+      hint: sentence`; if the loops run concurrently, add to the binding: concurrent: ${showAsIs(JSON.stringify([text, nextText]))}`,
     };
   }
   const [candidate, ...others] = parameters.filter((parameter) => !parameter.guessed && !key.includes(parameter.name));
-  const each = others.length > 0 ? 'PARAMETER' : (candidate?.name ?? '');
-  const binding = `loops: { ${JSON.stringify(text)}: { each: ${each} } }`;
+  const each = others.length > 0 ? sentence`PARAMETER` : (showAsIs(candidate?.name) ?? '');
+  const binding = sentence`loops: { ${showAsIs(JSON.stringify(text))}: { each: ${each} } }`;
   return {
-    text: `${nameArrow(drawn, arrow)} happened again before ${nameArrow(drawn, pending)}: the previous iteration of ${name} had not finished`,
-    hint: !beginsIteration || hasOwnIterations || text === '' || each === '' ? '' : `${EACH_HINT}${binding}`,
+    text: sentence`${nameArrow(drawn, arrow)} happened again before ${nameArrow(drawn, pending)}: the previous iteration of ${name} had not finished`,
+    hint: !beginsIteration || hasOwnIterations || text === '' || each === '' ? '' : sentence`${EACH_HINT}${binding}`,
     isIterationOpen: true,
   };
 }
 
 /** Describes an arrow that repeats after its loop has reached its maximum. Returns null for any other arrow. */
-export function tooManyIterationsText(contract: Contract, arrow: number | null, count: number): string | null {
+export function tooManyIterationsText(contract: Contract, arrow: number | null, count: number): ShownText | null {
   const loop = loopsAround(contract, arrow).at(-1);
   if (loop?.max == null || count < loop.max || loop.each !== undefined) return null;
-  const iterations = loop.max === 1 ? 'one iteration' : `${loop.max} iterations`;
-  return `${nameArrow(contract.drawn, arrow)} happened again, but ${nameLoop(contract, loop)} allows at most ${iterations}`;
+  const iterations = loop.max === 1 ? sentence`one iteration` : sentence`${loop.max} iterations`;
+  return sentence`${nameArrow(contract.drawn, arrow)} happened again, but ${nameLoop(contract, loop)} allows at most ${iterations}`;
 }
 
 /** If the only fault is that the iterations of a loop overlap, the first violation says how to allow that. */
@@ -91,7 +92,8 @@ export function withParallelHint(
   if (contract.isBindingShipped) return [...violations];
   if (first === undefined || first.topic === 'overlap-hint') return [...violations];
   const loops = new Set([first.arrow, first.mustFollow].flatMap((arrow) => loopsAround(contract, arrow)));
-  const labelOf = ({ fragment }: Loop): string => contract.fragments?.[fragment ?? -1]?.operands[0]?.text.trim() ?? '';
+  const labelOf = ({ fragment }: Loop): ShownText =>
+    showAsIs(contract.fragments?.[fragment ?? -1]?.operands[0]?.text.trim());
   // A loop with a `break` gets no hint, because making it parallel would change its meaning: the `break` would end only
   // its own iteration.
   const isSequential = (one: Loop): boolean =>
@@ -104,17 +106,17 @@ export function withParallelHint(
       : [...loops].findLast((one) => isSequential(one) && conformsInParallel(one.fragment ?? -1));
   if (loop === undefined) return [...violations];
   const label = labelOf(loop);
-  const hint = `; the only fault is that iterations overlap: ${fanOutAdvice(contract, loop)}to allow that, label the loop "${label === '' ? '' : `${label}, `}in parallel"`;
+  const hint = sentence`; the only fault is that iterations overlap: ${fanOutAdvice(contract, loop)}to allow that, label the loop "${label === '' ? '' : sentence`${label}, `}in parallel"`;
   const topic = first.topic === 'retry' ? first.topic : 'overlap-hint';
-  return [{ ...first, topic, text: `${first.text}${hint}` }, ...others];
+  return [{ ...first, topic, text: sentence`${first.text}${hint}` }, ...others];
 }
 
 /** A loop over members that is only made parallel would let a forgotten member pass. */
-function fanOutAdvice({ lifelines, messages }: Contract, loop: Loop): string {
+function fanOutAdvice({ lifelines, messages }: Contract, loop: Loop): ShownText {
   const ends = messages.filter(({ index }) => messagesIn(loop).includes(index)).flatMap(({ from, to }) => [from, to]);
   const group = lifelines.find(({ members = [] }, index) => members.length > 1 && ends.includes(index));
   if (group === undefined) return '';
-  return `if every ${nounOf(group)} takes part, label the loop "for each ${nounOf(group)}"; otherwise, `;
+  return sentence`if every ${showAsIs(nounOf(group))} takes part, label the loop "for each ${showAsIs(nounOf(group))}"; otherwise, `;
 }
 
 /** The drawn loops that contain an arrow, outer before inner. */
@@ -123,9 +125,9 @@ function loopsAround({ term, messages }: Contract, arrow: number | null): readon
   return (enclosingLoops(term).get(message) ?? []).filter(({ fragment }) => fragment !== null);
 }
 
-function nameLoop({ fragments = [] }: Contract, { fragment }: Loop): string {
+function nameLoop({ fragments = [] }: Contract, { fragment }: Loop): ShownText {
   const [{ text, line } = { text: '', line: 0 }] = fragments[fragment ?? -1]?.operands ?? [];
-  return text === '' ? `the loop in line ${line}` : `the loop "${text}"`;
+  return text === '' ? sentence`the loop in line ${line}` : sentence`the loop "${showAsIs(text)}"`;
 }
 
 /** Whether `first` comes directly before `other`. Only adjacent loops can be concurrent. */

@@ -1,3 +1,4 @@
+import { sentence, type ShownText } from '../../base/secrets/index.ts';
 import { callsOfReply, foldValueName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { RECORDED_TEXT, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { nameOfLabel } from '../matching/arguments.ts';
@@ -22,7 +23,7 @@ export interface Misdirected {
   /** The binding's label, if the event differs only in having another, and how many words the two share. */
   readonly wanted?: { readonly label: string; readonly wordsShared: number };
   /** How a message differs from the drawn JSON or values. */
-  readonly difference?: string;
+  readonly difference?: ShownText;
   readonly sourced: SourcedEvent;
   readonly values: Values;
 }
@@ -59,7 +60,7 @@ function nearMatchOf(contract: Contract, message: ContractMessage, event: TraceE
   const found = differenceOf(contract, message, event);
   if (found?.unmet === undefined || !isMark(found.unmet)) return found;
   const hasType = foldValueName(nameOfLabel(event.label)) === foldValueName(message.match.label ?? '');
-  return hasType ? { calls: null, difference: 'other values' } : undefined;
+  return hasType ? { calls: null, difference: sentence`other values` } : undefined;
 }
 
 /** For a reply whose text the trace uses: that text in a lost event, or a similar text, as `vote no` is to `vote yes`. */

@@ -1,4 +1,5 @@
 /** Checks that each shared placeholder has one value in a run, or in each iteration of its loop. */
+import { sentence, showAsIs, type ShownText } from '../../../base/secrets/index.ts';
 import type { Contract } from '../../../contract/index.ts';
 import type { Violation } from '../../../verdict/index.ts';
 import { LimitExceeded } from '../../algebra/terms.ts';
@@ -101,9 +102,9 @@ export function wrongValueText(
   placeholder: number,
   earlier: Use,
   later: Use,
-): string {
+): ShownText {
   const { name = '', loop = null } = placeholders[placeholder] ?? {};
-  const describe = ({ message, text }: Use): string =>
-    `${JSON.stringify(text)} in ${nameArrow(drawn, messages[message]?.drawn ?? null)}`;
-  return `{${name}} is ${describe(later)}, but was ${describe(earlier)}${loop === null ? '' : ' in the same iteration'}`;
+  const describe = ({ message, text }: Use): ShownText =>
+    sentence`${showAsIs(JSON.stringify(text))} in ${nameArrow(drawn, messages[message]?.drawn ?? null)}`;
+  return sentence`{${showAsIs(name)}} is ${describe(later)}, but was ${describe(earlier)}${loop === null ? '' : ' in the same iteration'}`;
 }

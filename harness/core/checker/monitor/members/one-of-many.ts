@@ -1,4 +1,5 @@
 /** A lifeline with members that no fan-out is over is the same member throughout a run. */
+import { sentence, showAsIs } from '../../../base/secrets/index.ts';
 import { messagesIn, nounOf, type Contract } from '../../../contract/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import type { Violation } from '../../../verdict/index.ts';
@@ -78,9 +79,9 @@ export function otherMember(
   members: readonly [string, string],
 ): Violation {
   const { label } = lifelineAt(contract, lifeline);
-  const noun = nounOf(lifelineAt(contract, lifeline));
+  const noun = showAsIs(nounOf(lifelineAt(contract, lifeline)));
   const verb = messageAt(contract, event.message).to === lifeline ? 'went to' : 'came from';
-  const fact = `${nameMessage(contract, event.message)} ${verb} ${members[1]}, but ${label} is ${members[0]} in this run`;
-  const text = `${fact}; if every ${noun} takes part, put its arrows in "loop for each ${noun}", and if any may, list them under \`participants\``;
+  const fact = sentence`${nameMessage(contract, event.message)} ${verb} ${showAsIs(members[1])}, but ${showAsIs(label)} is ${showAsIs(members[0])} in this run`;
+  const text = sentence`${fact}; if every ${noun} takes part, put its arrows in "loop for each ${noun}", and if any may, list them under \`participants\``;
   return violationOf(contract, 'unexpected', event, { members, text });
 }

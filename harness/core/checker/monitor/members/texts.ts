@@ -1,4 +1,5 @@
 /** The words for violations that concern members. */
+import { sentence, showAsIs, type ShownText } from '../../../base/secrets/index.ts';
 import type { Contract } from '../../../contract/index.ts';
 import type { Violation, ViolationKind } from '../../../verdict/index.ts';
 import { quote } from '../../violations/excerpt.ts';
@@ -10,11 +11,11 @@ import type { MatchedEvent } from '../../matching/matcher.ts';
 const NAMED_MAX = 6;
 
 /** `a, b and 3 more`. */
-export const listMembers = (members: readonly string[]): string =>
-  `${members.slice(0, NAMED_MAX).join(', ')}${members.length > NAMED_MAX ? ` and ${members.length - NAMED_MAX} more` : ''}`;
+export const listMembers = (members: readonly string[]): ShownText =>
+  sentence`${showAsIs(members.slice(0, NAMED_MAX).join(', '))}${members.length > NAMED_MAX ? sentence` and ${members.length - NAMED_MAX} more` : ''}`;
 
 /** Names a message in a violation. */
-export const nameMessage = (contract: Contract, message: number): string =>
+export const nameMessage = (contract: Contract, message: number): ShownText =>
   nameArrow(contract.drawn, messageAt(contract, message).drawn);
 
 /** A violation of a message. `after` is the message that it had to wait for. */
@@ -40,13 +41,18 @@ export function violationOf(
 }
 
 /** `follower-4 never got "Append"`. */
-export function absenceText(contract: Contract, message: number, lifeline: number, members: readonly string[]): string {
+export function absenceText(
+  contract: Contract,
+  message: number,
+  lifeline: number,
+  members: readonly string[],
+): ShownText {
   const { from, to } = messageAt(contract, message);
   const [arrow, names] = [nameMessage(contract, message), listMembers(members)];
-  if (from !== lifeline && to === lifeline) return `${names} never got ${arrow}`;
+  if (from !== lifeline && to === lifeline) return sentence`${names} never got ${arrow}`;
   return from === lifeline && to !== lifeline
-    ? `${arrow} never came from ${names}`
-    : `${arrow} never happened for ${names}`;
+    ? sentence`${arrow} never came from ${names}`
+    : sentence`${arrow} never happened for ${names}`;
 }
 
 /** Says whose violation it is, if it is that of any member. */
@@ -54,5 +60,5 @@ export function forMembers(violation: Violation, names: readonly string[]): Viol
   const members = [...new Set(names)];
   return members.length === 0
     ? violation
-    : { ...violation, members, text: `for ${listMembers(members)}, ${violation.text}` };
+    : { ...violation, members, text: sentence`for ${listMembers(members)}, ${violation.text}` };
 }

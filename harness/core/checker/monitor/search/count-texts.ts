@@ -1,4 +1,5 @@
 /** Describes a count that was not reached. */
+import { sentence, showAsIs } from '../../../base/secrets/index.ts';
 import { answersText, neededAnswers, type Contract } from '../../../contract/index.ts';
 import type { Violation } from '../../../verdict/index.ts';
 import { listMembers, nameMessage, violationOf } from '../members/texts.ts';
@@ -16,19 +17,21 @@ export function countViolation(
   const members = answers.map(({ member }) => member);
   const numbers = { answered: members.length + own, needed: needed + own, size: asked.count + own };
   const counted = own === 0 ? members : [asked.hub, ...members];
-  const names = counted.length === 0 ? '' : ` (${listMembers(counted)})`;
+  const names = counted.length === 0 ? '' : sentence` (${listMembers(counted)})`;
   const amount = count.needed === 'all' ? 'all' : numbers.needed;
   const rule =
-    count.needed === 'majority' ? `a majority is ${amount}` : `it needs ${answersText(contract, count)} from ${amount}`;
-  const arithmetic = `${numbers.answered} of ${numbers.size}${names}; ${rule}`;
+    count.needed === 'majority'
+      ? sentence`a majority is ${amount}`
+      : sentence`it needs ${showAsIs(answersText(contract, count))} from ${amount}`;
+  const arithmetic = sentence`${numbers.answered} of ${numbers.size}${names}; ${rule}`;
   const details = { members, count: numbers };
   if (waiting === undefined)
     return violationOf(
       contract,
       'missing',
       { message: answer },
-      { ...details, text: `${nameMessage(contract, answer)} stopped at ${arithmetic}` },
+      { ...details, text: sentence`${nameMessage(contract, answer)} stopped at ${arithmetic}` },
     );
-  const text = `${nameMessage(contract, waiting.message)} was ${waiting.isReceipt ? 'received' : 'sent'} with ${arithmetic}`;
+  const text = sentence`${nameMessage(contract, waiting.message)} was ${waiting.isReceipt ? 'received' : 'sent'} with ${arithmetic}`;
   return violationOf(contract, 'out-of-order', { ...waiting, after: answer }, { ...details, text });
 }

@@ -1,4 +1,5 @@
 /** Describes the fault of a run as violations, with the counts and the names of the nodes. */
+import { sentence, showAsIs, type ShownText } from '../../../base/secrets/index.ts';
 import { foldName } from '../../../contract/index.ts';
 import type { Violation } from '../../../verdict/index.ts';
 import { groupsOf } from '../../../base/collections/index.ts';
@@ -150,17 +151,17 @@ class Describer {
     switch (obstacle.kind) {
       case 'pending':
         return this.#comesLater(obstacle, culprit)
-          ? this.#early(culprit, obstacle, 'which must come first')
+          ? this.#early(culprit, obstacle, sentence`which must come first`)
           : (this.#secondReply(culprit, obstacle) ?? this.#missing(obstacle, culprit));
       case 'turn':
-        return this.#early(culprit, obstacle, 'but the members take turns');
+        return this.#early(culprit, obstacle, sentence`but the members take turns`);
       case 'lost':
         return this.#afterLoss(culprit, messageOf(obstacle.occurrence));
       case 'overtaken':
         return this.#early(
           culpritOf(this.#run, obstacle.by.step),
           { occurrence: sendOf(culprit.message), members },
-          'which must come first',
+          sentence`which must come first`,
         );
       case 'count':
         return countViolation(contract, obstacle, culprit);
@@ -174,7 +175,7 @@ class Describer {
       case 'break':
         return violationOf(contract, 'unexpected', culprit, {
           members,
-          text: `${name} happened for ${listMembers(members)}, although a break had ended the loop`,
+          text: sentence`${name} happened for ${listMembers(members)}, although a break had ended the loop`,
         });
     }
   }
@@ -183,12 +184,15 @@ class Describer {
   #afterLoss(culprit: Culprit, lost: number): Violation {
     const contract = this.#contract;
     const { members, isReceipt, event } = culprit;
-    const fact = `${isReceipt ? 'got' : 'sent'} ${nameMessage(contract, culprit.message)}, but never got ${nameMessage(contract, lost)}`;
-    const violation = (text: string): Violation =>
+    const fact = sentence`${isReceipt ? 'got' : 'sent'} ${nameMessage(contract, culprit.message)}, but never got ${nameMessage(contract, lost)}`;
+    const violation = (text: ShownText): Violation =>
       violationOf(contract, 'out-of-order', { ...culprit, after: lost }, { members, text });
     const isMember = scopeOf(contract, lost).some(({ lifeline }) => lifeline === messageAt(contract, lost).to);
-    if (isMember) return violation(`${listMembers(members)} ${fact}`);
-    return forMembers(violation(`${event.sourced.event[isReceipt ? 'to' : 'from']} ${fact}`), members);
+    if (isMember) return violation(sentence`${listMembers(members)} ${fact}`);
+    return forMembers(
+      violation(sentence`${showAsIs(event.sourced.event[isReceipt ? 'to' : 'from'])} ${fact}`),
+      members,
+    );
   }
 
   /** A reply that equals an earlier one is more likely doubled than the answer to a call that never happened. */
@@ -205,7 +209,7 @@ class Describer {
     );
     if (first?.message === undefined) return undefined;
     const { message } = first;
-    const text = `${from} sent ${nameMessage(this.#contract, message)} again, without another call`;
+    const text = sentence`${showAsIs(from)} sent ${nameMessage(this.#contract, message)} again, without another call`;
     const members = [...first.cast.values()].slice(-1);
     return violationOf(
       this.#contract,
@@ -230,7 +234,7 @@ class Describer {
     return !this.#context.facts.complete || this.#run.placements.some(isAwaited);
   }
 
-  #early(culprit: Culprit, awaited: Omit<Awaited, 'kind'>, why: string): Violation {
+  #early(culprit: Culprit, awaited: Omit<Awaited, 'kind'>, why: ShownText): Violation {
     const contract = this.#contract;
     const after = messageOf(awaited.occurrence);
     const members = [...new Set([...awaited.members, ...culprit.members])];
@@ -241,11 +245,11 @@ class Describer {
       { text: after === culprit.message ? overtakingText(contract, after) : '' },
     );
     if (culprit.members.length === 0 || members.length === 1) return forMembers(this.#withText(violation), members);
-    const early = `${nameMessage(contract, culprit.message)} of ${listMembers(culprit.members)}`;
+    const early = sentence`${nameMessage(contract, culprit.message)} of ${listMembers(culprit.members)}`;
     return {
       ...violation,
       members,
-      text: `${early} happened before ${nameMessage(contract, after)} of ${listMembers(awaited.members)}, ${why}`,
+      text: sentence`${early} happened before ${nameMessage(contract, after)} of ${listMembers(awaited.members)}, ${why}`,
     };
   }
 
@@ -256,16 +260,16 @@ class Describer {
     const fanOut = scopeOf(contract, message).at(-1);
     if (fanOut === undefined || members.length === 0)
       return explainByNearMatch(this.#context, this.#withText(violation), new Set());
-    const despite = culprit === undefined ? '' : `, though ${nameMessage(contract, culprit.message)} happened`;
+    const despite = culprit === undefined ? '' : sentence`, though ${nameMessage(contract, culprit.message)} happened`;
     return {
       ...violation,
       members,
-      text: absenceText(contract, message, fanOut.lifeline, members) + despite + this.#lossText(message, members),
+      text: sentence`${absenceText(contract, message, fanOut.lifeline, members)}${despite}${this.#lossText(message, members)}`,
     };
   }
 
   /** Says so if a message that a member lacks was sent, since the fault may then be the network's. */
-  #lossText(message: number, members: readonly string[]): string {
+  #lossText(message: number, members: readonly string[]): ShownText {
     const { facts, slice } = this.#context;
     const names = new Set(members.map(foldName));
     const lost = facts.misdirected?.().find((near) => {
@@ -275,7 +279,7 @@ class Describer {
     });
     return lost === undefined
       ? ''
-      : `: it was sent (event in line ${lost.sourced.line}), and lost; to allow that, draw it with -x`;
+      : sentence`: it was sent (event in line ${lost.sourced.line}), and lost; to allow that, draw it with -x`;
   }
 
   #otherValue(culprit: Culprit, earlier: Value, later: Value): Violation {

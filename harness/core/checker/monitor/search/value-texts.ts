@@ -1,4 +1,5 @@
 /** Describes a run that contradicts a condition or a list. */
+import { joined, sentence, showAsIs, type ShownText } from '../../../base/secrets/index.ts';
 import { counted } from '../../../base/text/index.ts';
 import type { Contract } from '../../../contract/index.ts';
 import type { Violation } from '../../../verdict/index.ts';
@@ -30,26 +31,26 @@ export function conditionViolation(
   const facts = factsText(contract, holding.length > 0 ? holding : obstacle.evaluated);
   const [required] = requiredBy(obstacle);
   if (entry !== undefined) {
-    const instead = required === undefined ? '' : `, and ${nameCall(contract, required)} must`;
-    const text = `${facts}, so ${nameCall(contract, entry.message)} must not happen${instead}`;
+    const instead = required === undefined ? '' : sentence`, and ${nameCall(contract, required)} must`;
+    const text = sentence`${facts}, so ${nameCall(contract, entry.message)} must not happen${instead}`;
     return violationOf(contract, 'wrong-branch', entry, { text });
   }
   if (required === undefined) return undefined;
-  const text = `${facts}, so ${nameCall(contract, required)} must happen`;
+  const text = sentence`${facts}, so ${nameCall(contract, required)} must happen`;
   return violationOf(contract, 'missing', { message: required }, { text });
 }
 
 /** `amount was 500`, or `theirs was 4 and mine was 3`. */
-function factsText(contract: Contract, evaluated: readonly Evaluated[]): string {
+function factsText(contract: Contract, evaluated: readonly Evaluated[]): ShownText {
   const facts = evaluated.flatMap(({ expression: { names }, inputs }) =>
     names.flatMap((name, at) => {
       const given = inputs[at]?.given;
       return given?.value === undefined
         ? []
-        : `${name} was ${showDrawn(contract, `${name} ${given.field}`, given.value)}`;
+        : sentence`${showAsIs(name)} was ${showDrawn(contract, `${name} ${given.field}`, given.value)}`;
     }),
   );
-  return [...new Set(facts)].join(' and ');
+  return joined([...new Set(facts)], ' and ');
 }
 
 /** `culprit` is the event that does not fit, unless the run has ended. */
@@ -60,12 +61,12 @@ export function listViolation(contract: Contract, obstacle: Of<'list'>, culprit:
   const arrow = nameCall(contract, first);
   const place = { message: first, ...culprit };
   if (stranger !== undefined) {
-    const text = `${arrow} has ${fragment.element?.field} ${showDrawn(contract, name, stranger)}, which is not left in ${name} ${showDrawn(contract, name, list.value)}`;
+    const text = sentence`${arrow} has ${showAsIs(fragment.element?.field)} ${showDrawn(contract, name, stranger)}, which is not left in ${showAsIs(name)} ${showDrawn(contract, name, list.value)}`;
     return violationOf(contract, 'wrong-value', place, { text });
   }
-  const size = `${name} had ${counted(elements.length, 'element')}, but ${arrow} happened ${counted(progress.count, 'time')}`;
+  const size = sentence`${showAsIs(name)} had ${showAsIs(counted(elements.length, 'element'))}, but ${arrow} happened ${showAsIs(counted(progress.count, 'time'))}`;
   if (progress.count > elements.length) return violationOf(contract, 'repeated', place, { text: size });
   const left = fragment.element && list.places && elements.find((_, at) => !isUsed(progress, at));
-  const text = left === undefined ? size : `${size}; never for ${showDrawn(contract, name, left)}`;
+  const text = left === undefined ? size : sentence`${size}; never for ${showDrawn(contract, name, left)}`;
   return violationOf(contract, 'missing', { message: first }, { text });
 }

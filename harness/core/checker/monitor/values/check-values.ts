@@ -1,4 +1,5 @@
 /** Checks the values of a run whose order is correct. */
+import { sentence, showAsIs, type ShownText } from '../../../base/secrets/index.ts';
 import { COMPARISON_WORDS, type Constraint, type Contract } from '../../../contract/index.ts';
 import { countWhile } from '../../../base/collections/index.ts';
 import { eventPlace, type Attribute } from '../../../trace/index.ts';
@@ -119,7 +120,7 @@ function describe(contract: Contract, constraint: Constraint, difference: Differ
 export function wrongField(contract: Contract, constraint: Constraint, difference: Difference): Violation {
   const { use, source } = difference;
   const { ownText, expectedText, earlier } = textsOf(contract, constraint, difference);
-  const text = `${nameCall(contract, use.message)} has ${constraint.field} ${ownText}, but ${requirementText(constraint, earlier, expectedText)}`;
+  const text = sentence`${nameCall(contract, use.message)} has ${showAsIs(constraint.field)} ${ownText}, but ${requirementText(constraint, earlier, expectedText)}`;
   return violationOf(contract, 'wrong-value', { ...use, after: source?.message }, { text });
 }
 
@@ -127,14 +128,14 @@ const textsOf = (
   contract: Contract,
   { field, to }: Constraint,
   { own = '', expected = '', source }: Difference,
-): Record<'ownText' | 'expectedText' | 'earlier', string> => ({
+): Record<'ownText' | 'expectedText' | 'earlier', ShownText> => ({
   ownText: showDrawn(contract, `${field} ${to.text}`, own),
   expectedText: showDrawn(contract, `${field} ${to.text}`, expected),
   earlier: source === undefined ? '' : nameCall(contract, source.message),
 });
 
-function requirementText({ field, is, to }: Constraint, earlier: string, expected: string): string {
-  if (is === '==' && to.text === field) return `${earlier} had ${expected}`;
-  const origin = earlier === '' ? '' : `, which is ${expected} after ${earlier}`;
-  return `it must ${COMPARISON_WORDS[is]} ${to.text}${origin}`;
+function requirementText({ field, is, to }: Constraint, earlier: ShownText, expected: ShownText): ShownText {
+  if (is === '==' && to.text === field) return sentence`${earlier} had ${expected}`;
+  const origin = earlier === '' ? '' : sentence`, which is ${expected} after ${earlier}`;
+  return sentence`it must ${showAsIs(COMPARISON_WORDS[is])} ${showAsIs(to.text)}${origin}`;
 }

@@ -1,4 +1,5 @@
 /** The events that the monitor has placed in one run, and the values that they give to its variables. */
+import { showAsIs, type ShownText } from '../../../base/secrets/index.ts';
 import { foldValueName, type Constraint, type Contract, type Definition } from '../../../contract/index.ts';
 import type { Attribute } from '../../../trace/index.ts';
 import type { ValueNote, Violation } from '../../../verdict/index.ts';
@@ -91,5 +92,5 @@ export const areOfOneMember = (one: Cast, other: Cast): boolean =>
   one.size === 0 || [...one].every(([lifeline, member]) => (other.get(lifeline) ?? member) === member);
 
 /** Names a message without its arguments, because the text around it gives their values. */
-export const nameCall = (contract: Contract, message: number): string =>
-  nameMessage(contract, message).replace(/(?<=^"[^(]*[^\s(])\(.*\)(?=" \()/u, '');
+export const nameCall = (contract: Contract, message: number): ShownText =>
+  showAsIs(nameMessage(contract, message).replace(/(?<=^"[^(]*[^\s(])\(.*\)(?=" \()/u, ''));

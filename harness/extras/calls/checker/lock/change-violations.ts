@@ -1,4 +1,5 @@
 /** Words the differences from the lock as violations, one for each test. */
+import { sentence, showAsIs, type ShownText } from '../../../../core/base/secrets/index.ts';
 import { groupsOf } from '../../../../core/base/collections/index.ts';
 import { lockedName, titleOfTest } from '../../lock-entries/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
@@ -21,7 +22,10 @@ export function violationsOf(contract: Contract, suite: SuiteChanges, made: Read
   const changed = groupsOf(found, ({ path }) => path.test).map(
     ([{ path, difference, former = path.test }]): InstanceVerdict => {
       const { step } = difference;
-      const test = former === path.test ? 'this test' : `"${titleOfTest(former)}", which this test seems to replace,`;
+      const test =
+        former === path.test
+          ? sentence`this test`
+          : sentence`"${showAsIs(titleOfTest(former))}", which this test seems to replace,`;
       const violation =
         step.arrow === null
           ? writeViolation(difference, test, suite.newWrites.has(step.name))
@@ -44,7 +48,7 @@ function departures(contract: Contract, { departed }: SuiteChanges, made: Readon
   return departed.flatMap(({ test, call }) => {
     const arrow = contract.drawn.findIndex((one) => lockedName(one) === call && made.has(one.index));
     if (arrow < 0) return [];
-    const violation = callViolation(contract, arrow, { kind: 'lost' }, 'this test');
+    const violation = callViolation(contract, arrow, { kind: 'lost' }, sentence`this test`);
     return violating({ ...EMPTY_RUN, key: { test: titleOfTest(test) } }, violation);
   });
 }
@@ -55,30 +59,35 @@ function callViolation(
   { drawn }: Contract,
   arrow: number,
   { kind, status }: Omit<Difference, 'step'>,
-  test: string,
+  test: ShownText,
 ): Violation {
   const name = nameArrow(drawn, arrow);
   if (kind === 'status') {
-    const text = `the status ${status} is not drawn here, but the lock shows that ${test} got a drawn one, such as ${name}`;
+    const text = sentence`the status ${status} is not drawn here, but the lock shows that ${test} got a drawn one, such as ${name}`;
     return { ...PLAIN, kind: 'wrong-status', arrow, text, change: `a test now gets the status ${status}` };
   }
   if (kind === 'lost') {
-    const text = `${name} never happened, but the lock shows that ${test} made that call`;
+    const text = sentence`${name} never happened, but the lock shows that ${test} made that call`;
     return { ...PLAIN, kind: 'missing', arrow, expected: [arrow], text };
   }
-  const text = `${name} happened, but the lock shows that ${test} took a path without it`;
+  const text = sentence`${name} happened, but the lock shows that ${test} took a path without it`;
   return { ...PLAIN, kind: 'unexpected', arrow, text, change: `a test now also makes "${drawn[arrow]?.text}"` };
 }
 
-function writeViolation({ kind, step: { name }, place = '' }: Difference, test: string, isNew: boolean): Violation {
-  const violation = (own: Violation['kind'], predicate: string, evidence: string): Violation => {
-    const change = `the ${name} ${predicate}`;
-    return { ...PLAIN, kind: own, arrow: null, change, text: `${change}: ${evidence}` };
+function writeViolation({ kind, step: { name }, place = '' }: Difference, test: ShownText, isNew: boolean): Violation {
+  const violation = (own: Violation['kind'], predicate: ShownText, evidence: ShownText): Violation => {
+    const change = sentence`the ${showAsIs(name)} ${predicate}`;
+    return { ...PLAIN, kind: own, arrow: null, change, text: sentence`${change}: ${evidence}` };
   };
-  if (isNew) return violation('unexpected', 'is new', 'neither the diagram nor the lock has it');
-  if (kind === 'lost') return violation('missing', 'was dropped', `the lock shows that ${test} made it`);
+  if (isNew) return violation('unexpected', sentence`is new`, sentence`neither the diagram nor the lock has it`);
+  if (kind === 'lost')
+    return violation('missing', sentence`was dropped`, sentence`the lock shows that ${test} made it`);
   if (kind === 'gained')
-    return violation('unexpected', 'was added', `the lock shows that ${test} did not make it here`);
-  const where = place.replace(/ (?:write|.*?:) /u, ' ');
-  return violation('out-of-order', `now comes ${where}`, `the lock shows that ${test} had the other order`);
+    return violation('unexpected', sentence`was added`, sentence`the lock shows that ${test} did not make it here`);
+  const where = showAsIs(place.replace(/ (?:write|.*?:) /u, ' '));
+  return violation(
+    'out-of-order',
+    sentence`now comes ${where}`,
+    sentence`the lock shows that ${test} had the other order`,
+  );
 }

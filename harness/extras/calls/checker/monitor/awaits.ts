@@ -1,4 +1,5 @@
 /** Finds the calls that their callers did not wait for. */
+import { sentence, type ShownText } from '../../../../core/base/secrets/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import type { TraceEvent } from '../../../../core/trace/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
@@ -27,8 +28,8 @@ export interface AwaitFinding extends Fault {
   readonly isCertain: boolean;
 }
 
-const STILL_OPEN = 'had not returned when its caller went on, as if an await were missing';
-const NOT_AWAITED = 'had not been awaited when its caller went on';
+const STILL_OPEN = sentence`had not returned when its caller went on, as if an await were missing`;
+const NOT_AWAITED = sentence`had not been awaited when its caller went on`;
 
 /** The calls of a conforming run that were not awaited, the earliest first. */
 export function unawaitedCalls(contract: Contract, checked: Checked): AwaitFinding[] {
@@ -52,9 +53,19 @@ export function overtakenCalls(contract: Contract, checked: Checked): DrawnCall[
 }
 
 /** The violation of a call that was not awaited. */
-export function awaitFaultOf(contract: Contract, { taken }: Checked, call: DrawnCall, problem = STILL_OPEN): Fault {
+export function awaitFaultOf(
+  contract: Contract,
+  { taken }: Checked,
+  call: DrawnCall,
+  problem: ShownText = STILL_OPEN,
+): Fault {
   const arrow = layersOf(contract).get(taken.get(call))?.drawn.index ?? null;
-  return { kind: 'out-of-order', arrow, text: `${nameArrow(contract.drawn, arrow)} ${problem}`, isUnawaited: true };
+  return {
+    kind: 'out-of-order',
+    arrow,
+    text: sentence`${nameArrow(contract.drawn, arrow)} ${problem}`,
+    isUnawaited: true,
+  };
 }
 
 /** Unless `isStrict`, the calls that are made while a call with a drawn reply is open count as drawn above that reply. */

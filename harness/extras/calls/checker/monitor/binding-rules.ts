@@ -1,4 +1,5 @@
 /** Applies the binding's `forbid` and `closed` to a run, and names the rules that recorded calls cannot decide. */
+import { sentence, showCodeName } from '../../../../core/base/secrets/index.ts';
 import type { Contract, Forbidden } from '../../../../core/contract/index.ts';
 import { effectOfCall } from '../../../spans/conventions/index.ts';
 import { effectOfName } from '../../../../core/operations/index.ts';
@@ -111,7 +112,7 @@ export function unexpectedCall(resolution: Resolution, extra: readonly ExtraCall
   const { closed, closedToWrites = false } = resolution.contract;
   const call = extra.find(({ node }) => closed || (closedToWrites && isWrite(node)));
   if (call === undefined) return undefined;
-  const name = `${resolution.labelOf(call.from)} -> ${resolution.labelOf(call.to)}: ${call.node.start.event.label}`;
-  const text = `${name} is not in the diagram, and the binding sets closed: ${closed ? 'true' : 'writes'}`;
+  const name = sentence`${resolution.labelOf(call.from)} -> ${resolution.labelOf(call.to)}: ${showCodeName(call.node.start.event)}`;
+  const text = sentence`${name} is not in the diagram, and the binding sets closed: ${closed ? 'true' : 'writes'}`;
   return violatedAt(call.node, { kind: 'not-drawn', arrow: null, text });
 }

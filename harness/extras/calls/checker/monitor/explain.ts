@@ -1,4 +1,5 @@
 /** Restates the first violation of a run with what the call tree shows, and points it at a line of code. */
+import { joined, sentence, showAsIs, showCodeName, type ShownText } from '../../../../core/base/secrets/index.ts';
 import { messagesIn, type Contract } from '../../../../core/contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../../../core/verdict/index.ts';
 import { describeViolation, nameArrow } from '../../../../core/checker/violations/messages.ts';
@@ -38,7 +39,11 @@ export function explained(contract: Contract, checked: Checked, instance: Instan
   const unawaited = unawaitedCause(contract, checked, first);
   if (unawaited !== undefined) {
     const fault = awaitFaultOf(contract, checked, unawaited);
-    return violatedAt(unawaited.node, { ...fault, topic: first.topic, text: `${fault.text}: ${first.text}` }, instance);
+    return violatedAt(
+      unawaited.node,
+      { ...fault, topic: first.topic, text: sentence`${fault.text}: ${first.text}` },
+      instance,
+    );
   }
   const noticed = noticedOf(contract, checked, first);
   const restatement = RESTATEMENTS.reduce<Violation | undefined>(
@@ -120,19 +125,21 @@ function asUnfinishedIteration(noticed: Noticed): Violation | undefined {
         ...violation,
         kind: 'missing',
         arrow: pending,
-        text: `${other} was left out of an iteration: ${own} happened again without it`,
+        text: sentence`${other} was left out of an iteration: ${own} happened again without it`,
       }
-    : { ...violation, text: `${own} happened again before ${other}, in the same iteration` };
+    : { ...violation, text: sentence`${own} happened again before ${other}, in the same iteration` };
 }
 
 /** A function has no status. It returns or throws. */
 function asWrongEnd({ contract, violation, step }: Noticed): Violation | undefined {
   const node = step?.call.node;
   if (violation.kind !== 'wrong-status' || node?.call.role !== 'function') return undefined;
-  const end = hasFailed(node) ? `threw ${node.end?.event.label}` : 'returned without an error';
+  const end = hasFailed(node)
+    ? sentence`threw ${node.end && showCodeName(node.end.event)}`
+    : sentence`returned without an error`;
   return {
     ...violation,
-    text: `${node.start.event.label} ${end}, where the diagram has ${nameArrow(contract.drawn, violation.arrow)}`,
+    text: sentence`${showCodeName(node.start.event)} ${end}, where the diagram has ${nameArrow(contract.drawn, violation.arrow)}`,
   };
 }
 
@@ -144,16 +151,17 @@ function withReplacements(noticed: Noticed): Violation | undefined {
   const isElsewhere = run.calls.some(
     ({ messages, isOptional }) => !isOptional && messages.includes(layer.message.index),
   );
-  const text = isElsewhere ? violation.text.replace(' never happened', ' did not happen here') : violation.text;
+  const text = isElsewhere
+    ? showAsIs(violation.text.replace(' never happened', ' did not happen here'))
+    : violation.text;
   return {
     ...violation,
-    text:
-      text + equalArrowsText(noticed, layer) + (otherSenderText(noticed, layer) ?? replacementsText(noticed, layer)),
+    text: sentence`${text}${equalArrowsText(noticed, layer)}${otherSenderText(noticed, layer) ?? replacementsText(noticed, layer)}`,
   };
 }
 
 /** If one line of code makes the calls of several equal arrows, only another call between them shows which is missing. */
-function equalArrowsText({ contract, taken }: Noticed, { message, parent }: Layer): string {
+function equalArrowsText({ contract, taken }: Noticed, { message, parent }: Layer): ShownText {
   const layers = layersOf(contract);
   const above = [...taken]
     .filter(([, one]) => one < message.index && layers.get(one)?.parent === parent)
@@ -165,12 +173,18 @@ function equalArrowsText({ contract, taken }: Noticed, { message, parent }: Laye
   const lines = [...new Set(alike.map(([, one]) => layers.get(one)?.drawn.line))];
   return lines.length < 2
     ? ''
-    : `; the same code makes the calls of lines ${lines.join(', ')}, so the missing call may be one of those`;
+    : sentence`; the same code makes the calls of lines ${joined(
+        lines.map((line) => sentence`${line}`),
+        ', ',
+      )}, so the missing call may be one of those`;
 }
 
-function otherSenderText({ contract, run }: Noticed, { message, drawn }: Layer): string | undefined {
+function otherSenderText({ contract, run }: Noticed, { message, drawn }: Layer): ShownText | undefined {
   const [sender] = otherSendersOf(run).filter(({ arrow }) => arrow === message.drawn);
-  return sender && `; it was made by ${contract.lifelines[sender.lifeline]?.label}, not by ${drawn.from}`;
+  return (
+    sender &&
+    sentence`; it was made by ${showAsIs(contract.lifelines[sender.lifeline]?.label)}, not by ${showAsIs(drawn.from)}`
+  );
 }
 
 /** The named calls of a run that another participant made than the one that is drawn. */
@@ -184,12 +198,14 @@ export function otherSendersOf({ undrawn, entry }: Checked['run']): { arrow: num
   );
 }
 
-function replacementsText({ contract, run }: Noticed, { kind, message }: Layer): string {
+function replacementsText({ contract, run }: Noticed, { kind, message }: Layer): ShownText {
   const others = run.undrawn.filter(
     ({ resolved, from, sender }) =>
       sender !== undefined && from === message.from && receiversOf(resolved.callee).some((to) => to === message.to),
   );
-  const names = [...new Set(others.map(({ resolved }) => resolved.node.start.event.label))].slice(0, NAMED_MAX);
+  const names = [...new Set(others.map(({ resolved }) => showCodeName(resolved.node.start.event)))].slice(0, NAMED_MAX);
   const isNamed = kind === 'call' && namesOf(contract, message).certain.length > 0;
-  return isNamed && names.length > 0 ? `; undrawn calls between these participants: ${names.join(', ')}` : '';
+  return isNamed && names.length > 0
+    ? sentence`; undrawn calls between these participants: ${joined(names, ', ')}`
+    : '';
 }

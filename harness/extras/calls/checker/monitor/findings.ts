@@ -1,4 +1,5 @@
 /** Adds what the order of a run's arrows cannot show: missing `await`s, ignored errors and gaps in the recording. */
+import { sentence, showAsIs, type ShownText } from '../../../../core/base/secrets/index.ts';
 import type { PathKind } from '../../../../core/contract/index.ts';
 import { type InstanceVerdict, type Violation, type Note } from '../../../../core/verdict/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
@@ -70,7 +71,7 @@ function findingsOf(resolution: Resolution, checked: CheckedRun): Finding[] {
     return arrow === undefined ? [] : { call, arrow };
   });
   const each = (
-    problemOf: (call: DrawnCall, arrow: CallArrow) => string | undefined,
+    problemOf: (call: DrawnCall, arrow: CallArrow) => ShownText | undefined,
     kind: Fault['kind'],
   ): Pick<Finding, 'call' | 'fault'>[] =>
     calls.flatMap(({ call, arrow }) => {
@@ -78,9 +79,9 @@ function findingsOf(resolution: Resolution, checked: CheckedRun): Finding[] {
       const { index } = arrow.drawn;
       return problem === undefined
         ? []
-        : { call, fault: { kind, arrow: index, text: `${nameArrow(contract.drawn, index)} ${problem}` } };
+        : { call, fault: { kind, arrow: index, text: sentence`${nameArrow(contract.drawn, index)} ${problem}` } };
     });
-  const ignoredError = (call: DrawnCall, { message }: CallArrow): string | undefined =>
+  const ignoredError = (call: DrawnCall, { message }: CallArrow): ShownText | undefined =>
     checked.undrawnFailures.includes(call) && message.mayFail === undefined ? IGNORED_ERROR : undefined;
   const certain = [...each((call, arrow) => missingPart(checked, call, arrow), 'missing'), ...each(unsent, 'missing')];
   return [
@@ -100,19 +101,19 @@ function findingsOf(resolution: Resolution, checked: CheckedRun): Finding[] {
   ];
 }
 
-const IGNORED_ERROR = 'failed and the run went on, but the diagram draws no error for it';
+const IGNORED_ERROR = sentence`failed and the run went on, but the diagram draws no error for it`;
 
-const unsent = ({ node, sender }: DrawnCall): string | undefined =>
+const unsent = ({ node, sender }: DrawnCall): ShownText | undefined =>
   sender !== undefined && node.call.isUnsent === true
-    ? 'was never sent: it is lazy, and nothing awaited it'
+    ? sentence`was never sent: it is lazy, and nothing awaited it`
     : undefined;
 
 /** A label that lists several calls needs each of them. */
-function missingPart({ run }: CheckedRun, call: DrawnCall, { parts, message }: CallArrow): string | undefined {
+function missingPart({ run }: CheckedRun, call: DrawnCall, { parts, message }: CallArrow): ShownText | undefined {
   if (parts.length < 2 || call === run.first || run.failures.length > 0) return undefined;
   const made = callsFor(run, message.index).map(({ resolved }) => resolved.callee.name);
-  const part = parts.find((name) => !made.includes(foldIdentifier(name)));
-  return part && `happened without ${part}()`;
+  const part = showAsIs(parts.find((name) => !made.includes(foldIdentifier(name))));
+  return part && sentence`happened without ${part}()`;
 }
 
 /** A test that calls an inner layer takes the place of its drawn caller, so it does not check that caller's arrow. */

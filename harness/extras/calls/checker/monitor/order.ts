@@ -1,4 +1,5 @@
 /** Gives the steps of a run to the engine that checks every trace. It sees arrows, and no functions. */
+import { sentence } from '../../../../core/base/secrets/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import { limitExceeded, type InstanceVerdict, type Violation } from '../../../../core/verdict/index.ts';
 import { FAIL } from '../../../../core/checker/algebra/terms.ts';
@@ -120,7 +121,7 @@ export class OrderChecker {
   #withRepetition([call]: readonly DrawnCall[], instance: Ordered['instance']): Ordered['instance'] {
     if (instance?.outcome !== 'conforms' || call === undefined) return instance;
     const arrow = call.matches[0]?.arrow.drawn.index ?? null;
-    const text = `${nameArrow(this.#contract.drawn, arrow)} happened again, but the diagram does not repeat it`;
+    const text = sentence`${nameArrow(this.#contract.drawn, arrow)} happened again, but the diagram does not repeat it`;
     return violatedAt(call.node, { kind: 'repeated', arrow, text }, instance);
   }
 

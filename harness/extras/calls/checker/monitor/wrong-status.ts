@@ -1,4 +1,5 @@
 /** Compares the status of a request that an error stopped with the replies that are drawn below that place. */
+import { sentence } from '../../../../core/base/secrets/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
 import { hasFailed, startOf } from '../call-tree.ts';
@@ -23,7 +24,7 @@ export function withWrongStatus(contract: Contract, stopped: CheckedRun): Checke
   const marked = { ...stopped, wrongStatus: { status, arrow } };
   const isNext = callsOf(contract).every(({ message }) => message.index <= last || message.index > reply.message.index);
   if (hasFailed(node) || !isErrorStatus(reply) || !isNext) return marked;
-  const text = `the error was answered with the status ${status}, and not with ${nameArrow(contract.drawn, arrow)}`;
+  const text = sentence`the error was answered with the status ${status}, and not with ${nameArrow(contract.drawn, arrow)}`;
   const instance = violatedAt(node, { kind: 'wrong-status', arrow, text }, stopped.prefix);
   return { ...marked, kind: 'skips', instance };
 }

@@ -1,4 +1,5 @@
 /** The first stage: ties each recorded call to the arrows that it is. No later stage compares names. */
+import { showAsIs, type ShownText } from '../../../../core/base/secrets/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import type { RecordedCall } from '../../../spans/conventions/index.ts';
 import type { CallsFacts } from '../../../../core/trace/index.ts';
@@ -108,8 +109,8 @@ export class Resolution implements Project {
   }
 
   /** The drawn name of a participant. */
-  labelOf(lifeline: number | null | undefined): string {
-    return this.contract.lifelines.find((_, at) => at === lifeline)?.label ?? 'its participant';
+  labelOf(lifeline: number | null | undefined): ShownText {
+    return showAsIs(this.contract.lifelines.find((_, at) => at === lifeline)?.label ?? 'its participant');
   }
 
   /** In call order, since a call that an arrow names shows which participant an object is. */

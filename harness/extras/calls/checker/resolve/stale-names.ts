@@ -1,4 +1,5 @@
 /** Reports the arrows that name a function which the code no longer has. */
+import { sentence, showAsIs, type ShownText } from '../../../../core/base/secrets/index.ts';
 import { NEEDS_REVIEW } from '../../../../core/contract/index.ts';
 import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../../../core/verdict/index.ts';
 import { quote } from '../../../../core/checker/violations/excerpt.ts';
@@ -119,9 +120,9 @@ export class StaleNames {
   #violation({ arrow, replacement }: Stale): InstanceVerdict {
     const { drawn, absent, drawnName } = arrow;
     const { name = drawnName, commit } = absent ?? {};
-    const since = commit === undefined ? '' : ` since commit ${commit}`;
-    const problem = `${absent === undefined ? drawn.to : 'the source'} has no function ${name}${since}`;
-    const text = `${nameArrow(this.#resolution.contract.drawn, drawn.index)} never happens: ${problem}${this.#hint(arrow, name, replacement)}`;
+    const since = commit === undefined ? '' : sentence` since commit ${showAsIs(commit)}`;
+    const problem = sentence`${absent === undefined ? showAsIs(drawn.to) : 'the source'} has no function ${showAsIs(name)}${since}`;
+    const text = sentence`${nameArrow(this.#resolution.contract.drawn, drawn.index)} never happens: ${problem}${this.#hint(arrow, name, replacement)}`;
     const event = replacement === undefined ? null : quote(replacement.node.start);
     const site = replacement && callSiteOf(replacement.node);
     return {
@@ -134,13 +135,14 @@ export class StaleNames {
     };
   }
 
-  #hint({ absent, message }: CallArrow, name: string, replacement: Replacement | undefined): string {
-    if (absent?.renamedTo !== undefined) return `; it was renamed to ${absent.renamedTo}`;
-    if (replacement?.node.call.name !== undefined) return `; the code calls ${replacement.node.call.name} here`;
+  #hint({ absent, message }: CallArrow, name: string, replacement: Replacement | undefined): ShownText {
+    if (absent?.renamedTo !== undefined) return sentence`; it was renamed to ${showAsIs(absent.renamedTo)}`;
+    if (replacement?.node.call.name !== undefined)
+      return sentence`; the code calls ${showAsIs(replacement.node.call.name)} here`;
     const [similar] = [message.to, message.from]
       .flatMap((end) => this.#resolution.participants.unitsOf(end).flatMap(({ functions }) => functions))
       .filter((other) => other !== name && (name.startsWith(other) || other.startsWith(name)))
       .sort((one, other) => Math.abs(one.length - name.length) - Math.abs(other.length - name.length));
-    return similar === undefined ? '' : `; it has ${similar}`;
+    return similar === undefined ? '' : sentence`; it has ${showAsIs(similar)}`;
   }
 }
