@@ -37,7 +37,7 @@ const RESTART_MS = CRASH_MS + 300;
 /** When a step is read and delivered, and in which attempt of its call. */
 type Passage = readonly [step: number, attempt: number, readMs: number, deliveredMs?: number | undefined];
 
-const inTurn = (steps: readonly number[], startMs: number, attemptOf = (_: number) => 0): Passage[] =>
+const inTurn = (steps: readonly number[], startMs: number, attemptOf: (step: number) => number = () => 0): Passage[] =>
   steps.map((step, at) => [step, attemptOf(step), startMs + 10 * at, startMs + 10 * at + 2]);
 
 const ALL = [0, 1, 2, 3];
@@ -68,9 +68,9 @@ function victimPassages(story: WireStory): Passage[] {
 }
 
 function messageOf([step, attempt, readMs, deliveredMs]: Passage, run: number): WireMessage {
-  const { from, to, word } = STEPS[step]!;
+  const { from, to, word } = STEPS[step] ?? STEPS[0];
   const connection = 100 * run + 10 * attempt + Math.min(step, 3 - step);
-  const id = RUNS[run]!;
+  const id = String(RUNS[run]);
   return { id: readMs, from, to, connection, form: 'text', text: `${word} ${id}\n`, runs: [id], readMs, deliveredMs };
 }
 
@@ -79,7 +79,7 @@ export function faultWireOf(story: WireStory) {
   const runs = [inTurn(ALL, 10), victimPassages(story), inTurn(ALL, 2 * RUN_MS + 10)];
   const messages = runs.flatMap((passages, run) => passages.map((one) => messageOf(one, run)));
   const exitOf = (run: number): string =>
-    runs[run]!.some(([step, , , at]) => step === 3 && at !== undefined) ? '0' : '1';
+    runs[run]?.some(([step, , , at]) => step === 3 && at !== undefined) ? '0' : '1';
   const cluster = { nodes: { Shop: ['shop'], Bank: ['bank'] }, groups: {} };
   const scenarios = RUNS.map((id, run) => ({
     startMs: RUN_MS * run,
@@ -98,7 +98,7 @@ export function faultWireOf(story: WireStory) {
       { ...markAt(RESTART_MS), kind: 'restart' },
     ],
     clients: (['before', 'victim', 'after'] as const).map((turn, run) => ({
-      ...{ run: RUNS[run]!, turn, exit: exitOf(run) },
+      ...{ run: String(RUNS[run]), turn, exit: exitOf(run) },
       ms: RUN_MS * run + 900,
     })),
   });

@@ -1,8 +1,9 @@
 /** Finds the lines of a failing run that are no arrow, since the cause is often among them. */
-import { MASK, replaceLineSecrets, wordsOf } from '../../../core/base/secrets/index.ts';
+import { wordsOf } from '../../../core/base/secrets/index.ts';
 import { partsOfName } from '../../../core/base/words/index.ts';
 import { alarmFinder, byShape, LOG_TEXT, type LineFacts, type SampledRecord } from '../../../core/trace/index.ts';
 import type { InstanceVerdict, OtherLine, SpecVerdict } from '../../../core/verdict/index.ts';
+import { shortTraceback } from './tracebacks.ts';
 
 /** So many failing runs get their other lines, and each gets so many. */
 const [RUNS_MAX, LINES_MAX] = [100, 200];
@@ -34,7 +35,7 @@ export function withRunLines<Verdict extends SpecVerdict>(verdict: Verdict, fact
   const otherLineOf = (line: Line): OtherLine => ({
     event: {
       ...{ seq: 0, source: line.source, line: line.line, from: '', to: '', kind: 'line', label: '' },
-      attributes: { [LOG_TEXT]: endsOf(line.text) },
+      attributes: { [LOG_TEXT]: shortTraceback(line.text) },
     },
     ...{ arrow: null, violating: false },
     isUnusual: unusual.has(line),
@@ -44,9 +45,6 @@ export function withRunLines<Verdict extends SpecVerdict>(verdict: Verdict, fact
     own.get(run)?.length ? { ...run, otherLines: own.get(run)?.slice(-LINES_MAX).map(otherLineOf) } : run;
   return { ...verdict, instances: instances.map(withLines), used: used && { ...used, repeated: repeatedWords(lines) } };
 }
-
-/** The first and the last line of a traceback say what failed. A secret is masked first, since its name may be cut out. */
-const endsOf = (text: string): string => replaceLineSecrets(text.trimEnd(), () => MASK).replace(/\n[^]*\n/, ' … ');
 
 /** The innermost value of a run's key. One that was found among drawn values has all of them in one entry. */
 const idOf = ({ key }: InstanceVerdict): string | undefined =>

@@ -12,7 +12,7 @@ export type ShownText = (string & { readonly isShownText: true }) | '';
  */
 type Part<Value> = Value extends ShownText | number | undefined
   ? Value
-  : Record<never, true> extends Record<Value & string, true>
+  : Record<'', true> extends Record<Value & string, true>
     ? never
     : Value;
 

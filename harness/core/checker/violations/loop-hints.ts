@@ -64,7 +64,7 @@ export function loopOverlapText(
     };
   }
   const [candidate, ...others] = parameters.filter((parameter) => !parameter.guessed && !key.includes(parameter.name));
-  const each = others.length > 0 ? sentence`PARAMETER` : (showAsIs(candidate?.name) ?? '');
+  const each = others.length > 0 ? sentence`PARAMETER` : showAsIs(candidate?.name);
   const binding = sentence`loops: { ${showAsIs(JSON.stringify(text))}: { each: ${each} } }`;
   return {
     text: sentence`${nameArrow(drawn, arrow)} happened again before ${nameArrow(drawn, pending)}: the previous iteration of ${name} had not finished`,
