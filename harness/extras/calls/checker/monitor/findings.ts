@@ -112,8 +112,8 @@ const unsent = ({ node, sender }: DrawnCall): ShownText | undefined =>
 function missingPart({ run }: CheckedRun, call: DrawnCall, { parts, message }: CallArrow): ShownText | undefined {
   if (parts.length < 2 || call === run.first || run.failures.length > 0) return undefined;
   const made = callsFor(run, message.index).map(({ resolved }) => resolved.callee.name);
-  const part = showAsIs(parts.find((name) => !made.includes(foldIdentifier(name))));
-  return part && sentence`happened without ${part}()`;
+  const part = parts.find((name) => !made.includes(foldIdentifier(name)));
+  return part === undefined ? undefined : sentence`happened without ${showAsIs(part)}()`;
 }
 
 /** A test that calls an inner layer takes the place of its drawn caller, so it does not check that caller's arrow. */
