@@ -1,4 +1,5 @@
 /** Gives the checker a diagram's events on the wire, and adds to its verdict what they rest on. */
+import { sentence, showAsIs } from '../../core/base/secrets/index.ts';
 import { acceptsAnyText, removeMessages } from '../../core/checker/index.ts';
 import type { Contract, ContractMessage } from '../../core/contract/index.ts';
 import type { Trace, WireFacts } from '../../core/trace/index.ts';
@@ -14,7 +15,7 @@ import {
   type Violation,
 } from '../../core/verdict/index.ts';
 import { mayWaitFor, memberOf, type WireArrow, type WireDiagram } from './arrows.ts';
-import { eventsOf, type RunReading } from './events.ts';
+import { eventsOf, eventsUnderFaults, type RunReading } from './events.ts';
 import { doubtOf, notesOf, quoted, unfoundNotes, unpairedMessages } from './notes.ts';
 import { readWire } from './read-wire.ts';
 import { checkedRuns, deliveredIn, heldIn, readingsOf } from './readings.ts';
@@ -46,10 +47,15 @@ export function checkWire(drawn: Contract, { wire: facts, faults, reads }: WireT
   const checkReading = (readings: readonly RunReading[], losses: readonly string[] = []): SpecVerdict => {
     const stopped = readings.filter(({ mayStop }) => mayStop).map(({ run }) => run);
     const trace = {
-      events: eventsOf(readings, wire.diagram, facts),
       begun: true,
       ended: stopped.length === 0,
-      ...(faults && { faults, unreadableRuns: unreadableRuns(runs, wire, facts) }),
+      ...(faults
+        ? {
+            ...eventsUnderFaults(readings, wire.diagram, facts),
+            faults,
+            unreadableRuns: unreadableRuns(runs, wire, facts),
+          }
+        : { events: eventsOf(readings, wire.diagram, facts) }),
       ...(reads && { reads }),
       ...(losses.length > 0 && { losses }),
     };
@@ -158,11 +164,11 @@ function duringHold(violation: Violation, run: WireRun, diagram: WireDiagram): V
     .find((one) => !held.includes(one) && one.arrow.target.arrows.includes(blamed ?? -1));
   const [first] = held;
   if (first === undefined) return violation;
-  const members = new Intl.ListFormat('en-GB').format(
-    held.map(({ arrow, message }) => memberOf(arrow, message)).sort(),
+  const members = showAsIs(
+    new Intl.ListFormat('en-GB').format(held.map(({ arrow, message }) => memberOf(arrow, message)).sort()),
   );
-  const hold = `${quoted(first.arrow)} was held for ${members}`;
-  if (isOfRead(violation)) return { ...violation, text: `${violation.text} (${hold})` };
+  const hold = sentence`${quoted(first.arrow)} was held for ${members}`;
+  if (isOfRead(violation)) return { ...violation, text: sentence`${violation.text} (${hold})` };
   if (early === undefined || !mayWaitFor(early.arrow, first.arrow, diagram)) return violation;
-  return { ...violation, topic: 'hold', text: `${quoted(early.arrow)} was sent while ${hold}` };
+  return { ...violation, topic: 'hold', text: sentence`${quoted(early.arrow)} was sent while ${hold}` };
 }
