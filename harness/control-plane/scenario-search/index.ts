@@ -4,7 +4,6 @@ export { fuzz, fuzzWith, runCount, type Executor } from './fuzz.ts';
 export { checkAfresh, createTarget, runScenario } from './run.ts';
 export { simplerScenarios, sizeOf } from './simplify.ts';
 export { assertSystem } from './validate.ts';
-export type { Target } from './target.ts';
 export { FuzzError } from '../../core/base/diagnostics/index.ts';
 export { exercisesCausing, exercisesFor, lackOf, reachedArrows, type Exercise } from './exercises.ts';
 export { linkCause } from './recorded-links.ts';

@@ -9,7 +9,7 @@ export type JobReply<Result> =
   | { readonly message: string; readonly hint: string; readonly scenario: unknown };
 
 /** What a process has set up for its tasks. */
-export interface Job<Task, Result> {
+interface Job<Task, Result> {
   readonly run: (task: Task) => Promise<Result>;
   readonly stop?: () => Promise<void>;
 }
