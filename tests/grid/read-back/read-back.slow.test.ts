@@ -159,7 +159,8 @@ for (const fragment of ['opt if durable', 'loop until it is durable'])
   withStrace(`a sync that stands alone in "${fragment}" is looked for, and may be absent`, async () => {
     const arrows = SYNCED.replace(/Store->>Disk[^]*done/, `${fragment}\nStore->>Disk: write\n$&\nend`);
     expect(await replay({ arrows }, 'clients=1')).toEqual(result(0, /5 of 5 arrows checked/));
-    expect(await replay({ arrows, env: 'MODE=background' }, 'clients=1')).toEqual(result(0, /2 of 5 arrows checked/));
+    expect(await replay({ arrows, env: 'MODE=write' }, 'clients=1')).toEqual(result(0, /1 of 3 calls checked/));
+    expect(await replay({ arrows, env: 'MODE=background' }, 'clients=1')).toEqual(result(0, /1 holds/));
   });
 
 withStrace('a node that may not be traced blocks its arrow', () =>
