@@ -7,6 +7,7 @@ import { candidateIndex } from './candidate-index.ts';
 import { INDEXED_MIN } from './label-index.ts';
 import { TraceMatcher } from './matcher.ts';
 import { withUsedTexts } from './used-texts.ts';
+import { allowsMessage, MESSAGES_MARK } from './value-marks.ts';
 
 const WORDS = [
   'open',
@@ -71,4 +72,32 @@ test('an event is compared only with the arrows that have its words', () => {
   const { messages } = contractOf(Array.from({ length: 100 }, (_, at) => `A-)B: step ${at}x`));
   const find = candidateIndex(messages.map((message) => ({ message })));
   expect(find({ seq: 1, from: 'A', to: 'B', kind: 'async', label: 'STEP_17x' })).toEqual([{ message: messages[17] }]);
+});
+
+test('an event has the same candidates as if each arrow were asked about its values', async () => {
+  const marks = fc.array(fc.boolean(), { minLength: 4 * INDEXED_MIN, maxLength: 4 * INDEXED_MIN });
+  const arrows = fc.array(arrow, { minLength: 3 * INDEXED_MIN, maxLength: 4 * INDEXED_MIN });
+  const allowed = fc.uniqueArray(fc.nat(4 * INDEXED_MIN), { maxLength: INDEXED_MIN });
+  const marked = fc.tuple(event, allowed).map(([one, indexes]) => ({
+    ...one,
+    attributes: indexes.length === 0 ? {} : { [MESSAGES_MARK]: `,${indexes.join()},` },
+  }));
+  let found = 0;
+  await fc.assert(
+    fc.property(arrows, marks, fc.array(marked, { minLength: 30, maxLength: 40 }), (lines, isMarked, events) => {
+      const contract = contractOf(lines);
+      // The index knows only the condition as it is generated.
+      const [indexed, plain] = ['', ' && true'].map((suffix) => {
+        const messages = contract.messages.map((one, at) =>
+          isMarked[at] ? { ...one, match: { ...one.match, when: allowsMessage(at) + suffix, or: {} } } : one,
+        );
+        const matcher = new TraceMatcher({ ...contract, messages }, { hasParents: false });
+        return events.map((own) => matcher.candidates(own).map(({ message }) => message.index));
+      });
+      found += plain!.flat().filter((index) => isMarked[index]).length;
+      expect(indexed).toEqual(plain);
+    }),
+    { numRuns: 10 },
+  );
+  expect(found).toBeGreaterThan(100);
 });
