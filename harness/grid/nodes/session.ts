@@ -9,7 +9,7 @@ import { clientError, runClients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import { LogEvidence } from './faults/evidence.ts';
 import { findingsOf, lacksOnlyRecovery } from './faults/findings.ts';
-import { observeFaults } from './faults/play.ts';
+import { observeFaults, TOO_BUSY } from './faults/play.ts';
 import { Stretch } from './history.ts';
 import { foreignNamesError } from './names.ts';
 import { exitFailure, NodeFailure, PortTaken } from './node.ts';
@@ -26,7 +26,6 @@ import { WirePlayer } from './wire/player.ts';
 
 const START_TRIES = 4;
 const FAULT_TRIES = 3;
-const TOO_BUSY = { text: 'a fault (the machine was too busy to end it in time)', subject: 'late faults' };
 const UNSTEADY = {
   text: 'a recovery in two plays of a fault (the system recovered in only one, or the machine was busy)',
   subject: 'unsteady recoveries',
@@ -126,10 +125,9 @@ export class Session {
         ? new LogEvidence(served, first.observation.history.own)
         : new WireEvidence(served, this.#wire);
     const observation = await observeFaults(served.cluster, evidence, first.observation, square);
-    if (observation !== undefined) return { ...first, observation };
+    if (observation.unplayed !== TOO_BUSY || triesLeft === 1) return { ...first, observation };
     await this.stop();
-    if (triesLeft > 1) return this.#playFaults(square, triesLeft - 1);
-    return { ...first, observation: { ...first.observation, square, unplayed: TOO_BUSY } };
+    return this.#playFaults(square, triesLeft - 1);
   }
 
   /** Any error of the system gets the logs, in which its cause is likely to be. */

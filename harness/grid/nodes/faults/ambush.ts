@@ -20,6 +20,8 @@ export interface Struck extends Line {
 }
 
 export class Ambush {
+  /** The longest that a message may have waited for our next look. */
+  longestWaitMs = 0;
   readonly #fault: Fault;
   readonly #cluster: Cluster;
   readonly #evidence: Evidence;
@@ -34,14 +36,17 @@ export class Ambush {
   async during(runClient: () => Promise<unknown>): Promise<Struck | undefined> {
     const cluster = this.#cluster;
     let deadline = Infinity;
-    await this.#openUntil(wireNowMs(), this.#watched());
+    let openedMs = wireNowMs();
+    await this.#openUntil(openedMs, this.#watched());
     void runClient().then(() => (deadline = performance.now() + cluster.setting.quietMs));
     for (let isOver = false; !isOver;) {
       await cluster.wait(POLL_MS);
       const [nowMs, watched] = [wireNowMs(), this.#watched()];
       const struck = (await this.#evidence.read()) ? await this.#find() : undefined;
+      this.longestWaitMs = Math.max(this.longestWaitMs, wireNowMs() - openedMs);
       if (struck !== undefined) return struck;
       await this.#openUntil(nowMs, watched);
+      openedMs = nowMs;
       isOver = deadline < Infinity && (performance.now() > deadline || this.#conforms());
     }
     await cluster.tell({ kind: 'gates', table: {} });

@@ -29,18 +29,19 @@ import { besideAmbushes, betweenAmbushes } from './turns.ts';
 const LOOK_AGAIN_MS = 200;
 /** So many clients are sent for each member until one comes to the place of a fault. */
 const TRIES_PER_MEMBER = 3;
-const LATE_MAX_MS = 1000;
+/** By how much we may be late in ending a fault, and in passing a message on before one. The system may time out on either. */
+const LATE_MAX_MS = { end: 1000, message: 200 };
 
-/**
- * `first` is the scenario of the client before the faults. Undefined if the scenario blocks after a fault that we have ended
- * too late, as on a busy machine.
- */
+/** Marks a scenario that blocks after we were late. */
+export const TOO_BUSY = { text: 'a fault (the machine was too busy to play it in time)', subject: 'late faults' };
+
+/** `first` is the scenario of the client before the faults. */
 export const observeFaults = (
   cluster: Cluster,
   evidence: Evidence,
   first: Observation,
   square: NodeSquare,
-): Promise<Observation | undefined> => new FaultPlay(cluster, evidence, first, square).run();
+): Promise<Observation> => new FaultPlay(cluster, evidence, first, square).run();
 
 /** The whole scenario at one moment. */
 interface Look extends Findings {
@@ -63,7 +64,7 @@ class FaultPlay {
   #stuck: string | null = null;
   /** The nodes whose fault has not healed yet. */
   #down: readonly Node[] = [];
-  /** The most by which a fault has lasted longer than planned. */
+  /** The most by which we were later than `LATE_MAX_MS` allows. */
   #lateMs = 0;
   #lastLook: Look | undefined;
 
@@ -72,7 +73,7 @@ class FaultPlay {
     this.#clients = first.runs.slice(-1).map((run) => ({ run, turn: 'before', exit: '0', ms: 0 }));
   }
 
-  async run(): Promise<Observation | undefined> {
+  async run(): Promise<Observation> {
     for (const fault of this.#square.faults ?? [])
       if (this.#goesOn && this.#unstruck === undefined)
         await (fault.point === BETWEEN_CLIENTS ? this.#playBetweenClients(fault) : this.#play(fault));
@@ -81,7 +82,7 @@ class FaultPlay {
     const { observation, texts, violations } = await this.#look();
     // A longer fault may stop more runs, but it excuses no broken promise.
     const onlyBlocks = texts.length > 0 && violations.length === 0;
-    if (onlyBlocks && this.#lateMs > LATE_MAX_MS) return undefined;
+    if (onlyBlocks && this.#lateMs > 0) return { ...observation, unplayed: TOO_BUSY };
     // The trace ends here, so it has nothing that the reads cause.
     if (this.#goesOn) await readerOf(this.#cluster)?.readQuietly(this.#ends);
     const reads = readerOf(this.#cluster)?.factsOf(this.#ends, this.#startedAt);
@@ -123,7 +124,7 @@ class FaultPlay {
     if (mayOverlap) void this.#startClient('during');
     await cluster.wait(Math.max(0, endMs - this.#nowMs));
     const healedMs = await this.#heal(fault);
-    this.#lateMs = Math.max(this.#lateMs, healedMs - endMs);
+    this.#lateMs = Math.max(this.#lateMs, healedMs - endMs - LATE_MAX_MS.end);
     if (!mayOverlap) await Promise.all(this.#running);
   }
 
@@ -155,7 +156,9 @@ class FaultPlay {
 
   async #ambush(fault: Fault): Promise<Struck | undefined> {
     await this.#evidence.begin(this.#square.schedule);
-    const struck = await new Ambush(fault, this.#cluster, this.#evidence).during(() => this.#startClient('victim'));
+    const ambush = new Ambush(fault, this.#cluster, this.#evidence);
+    const struck = await ambush.during(() => this.#startClient('victim'));
+    this.#lateMs = Math.max(this.#lateMs, ambush.longestWaitMs - LATE_MAX_MS.message);
     if (struck !== undefined)
       await this.#strike(fault, fault.failover?.id === 'long' ? await this.#isolate(struck) : struck);
     return struck;
