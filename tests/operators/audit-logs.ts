@@ -97,6 +97,7 @@ const CHANGES: readonly (readonly [RegExp, (object: Stored, first: string, secon
   [/^([+-])F$/, (one, sign) => (one.metadata['finalizers'] = sign === '+' ? ['example.com/shop'] : [])],
   [/^#(.+)/, (one, value) => (one.metadata['labels'] = { shop: value })],
   [/^phase=(.+)/, (one, phase) => (one.status['phase'] = phase)],
+  [/^ready=(\d+)/, (one, count) => (one.status['readyReplicas'] = Number(count))],
   [/^([A-Z]\w+)=(.+)/, (one, type, status) => (one.status['conditions'] = [{ type, status }])],
   [/^spec\.(\w+)=(.+)/, (one, field, value) => (one.spec[field] = Number(value) || value)],
 ];

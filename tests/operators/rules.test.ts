@@ -96,6 +96,20 @@ rule('words tell two objects of one kind apart', 'U: create Shop; O: create migr
 ]);
 
 const DONE = 'j status Job/x2 Complete=True';
+for (const [wait, withOnePod] of [
+  ['wait until the Deployment is ready', 'conforms'],
+  ['wait until all replicas of the Deployment are ready', 'violates'],
+  ['wait for the Deployment to have every replica available', 'violates'],
+] as const) {
+  const start = 'u create Shop/a; o create Deployment/d ^a spec.replicas=3; j status Deployment/d ready=1';
+  const [all, report] = ['j status Deployment/d ready=3', 'o status Shop/a phase=Ready'];
+  rule(`one ready pod of three: ${wait}`, `U: create Shop; O: create Deployment; O->>O: ${wait}; O: mark Ready`, [
+    ['conforms', `${start}; ${all}; ${report}`],
+    [withOnePod, `${start}; ${report}; ${all}`],
+    [withOnePod, `${start}; ${report}; ${LATER}`],
+  ]);
+}
+
 for (const wait of ['A-->>O: watch: Job succeeded', 'O->>O: wait for the Job to complete'])
   rule(wait, `U: create Shop; O: create Job; O: create ConfigMap; ${wait}; O: set phase Ready`, [
     ['violates', `${NEW}; ${JOB}; ${MAP}; ${READY}; ${DONE}`],

@@ -93,13 +93,13 @@ function isImpossible({ from, to }: Route): boolean {
 function waitOf({ from, to, text }: Route, { inventory, above }: Context): Meaning | undefined {
   const isNews = ['api', 'object'].includes(from.role) && ['controller', 'component'].includes(to.role);
   const isWaiting = from.role !== 'user' && /^(wait|poll|requeue until)/i.test(text);
-  const states = awaitedStates(text);
-  if (!(isNews || isWaiting) || states.length === 0 || /\b(created|20\d)\b/i.test(text)) return undefined;
+  if (!(isNews || isWaiting) || /\b(created|20\d)\b/i.test(text)) return undefined;
   const kind = kindIn(text.replace(/\bevent\b/gi, ''), inventory);
   const last = above.flatMap(requestsOf).findLast((one) => one.kind === kind && !['get', 'binding'].includes(one.verb));
   // A status update that is drawn above it is that very request.
   if (kind === undefined || !['create', 'apply', undefined].includes(last?.verb)) return undefined;
-  return { is: 'requests', requests: [{ verb: 'wait', kind, states: [states] }] };
+  const states = awaitedStates(text, kind);
+  return states.length === 0 ? undefined : { is: 'requests', requests: [{ verb: 'wait', kind, states: [states] }] };
 }
 
 const STATUS_CODE = /^\W*(HTTP )?[2-5]\d\d\b/;

@@ -1,4 +1,5 @@
 /** Reads the phases and conditions that a label names. */
+import { ALL_READY } from '../audit/index.ts';
 import type { Kind } from './inventory.ts';
 
 /** Each inner list has alternatives, of which an object must have one. */
@@ -51,6 +52,12 @@ const AWAITED: readonly (readonly [RegExp, readonly string[]])[] = [
   [/\bbound\b/i, ['phase=bound']],
 ];
 
-/** The states in `wait until the Job is complete`, as alternatives. */
-export const awaitedStates = (text: string): readonly string[] =>
-  AWAITED.find(([words]) => words.test(text))?.[1] ?? [];
+const ALL_REPLICAS = /\b(all|every|each)( \w+){0,3} (replica|pod)s?\b/i;
+const WORKLOADS = /^(deployment|replicaset|statefulset|daemonset)s$/;
+
+/** The states in `wait until the Job is complete`, as alternatives. One ready pod is enough, unless the label asks for all. */
+export function awaitedStates(text: string, kind: Kind): readonly string[] {
+  const states = AWAITED.find(([words]) => words.test(text))?.[1] ?? [];
+  const countsPods = !kind.isCustom && WORKLOADS.test(kind.resource);
+  return countsPods && states.includes('ready=true') && ALL_REPLICAS.test(text) ? [ALL_READY] : states;
+}

@@ -5,4 +5,5 @@ export { CLIENT } from './callers.ts';
 export { EFFECTS, STATES, wordsIn } from './effects.ts';
 export { BACKGROUND_RESOURCE } from './gaps.ts';
 export { GROUP } from './groups.ts';
+export { ALL_READY } from './snapshots.ts';
 export { stemOf } from './stems.ts';

@@ -65,8 +65,14 @@ export function statesOf(object: unknown): readonly string[] {
 function countedStates(object: unknown): readonly string[] {
   const counts = COUNTS.get(textAt(object, 'kind'));
   if (counts === undefined) return [];
-  return counts.fields.some((field) => Number(numberAt(object, 'status', field)) > 0) ? [counts.state] : [];
+  const count = Math.max(...counts.fields.map((field) => numberAt(object, 'status', field) ?? 0));
+  if (count <= 0) return [];
+  const desired = numberAt(object, 'status', 'desiredNumberScheduled') ?? numberAt(object, 'spec', 'replicas') ?? 1;
+  return counts === READY && count >= desired ? [counts.state, ALL_READY] : [counts.state];
 }
+
+/** The state of a Deployment, ReplicaSet, StatefulSet or DaemonSet that has as many ready pods as it asks for. */
+export const ALL_READY = 'replicas=ready';
 
 const READY = { fields: ['readyReplicas', 'availableReplicas', 'numberReady'], state: 'ready=true' };
 const COUNTS: ReadonlyMap<string | undefined, typeof READY> = new Map([
