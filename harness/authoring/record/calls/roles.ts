@@ -1,4 +1,4 @@
-/** Says why a call may be drawn. docs/reference/record-calls.md describes the roles. */
+/** Says why a call may be drawn. "What is drawn" in README.md describes the roles. */
 import { hasBody, hasFailed, type CallNode } from '../../../extras/calls/checker/index.ts';
 import { effectOfCall, isDiagnostics } from '../../../extras/spans/conventions/index.ts';
 import { effectOfName } from '../../../core/operations/index.ts';
