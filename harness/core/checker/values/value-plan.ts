@@ -120,15 +120,17 @@ export const keepsRuns = (contract: Contract, rules: ValueRules): boolean =>
 
 /**
  * Whether the contract has a key of its own. One that was guessed from a `{name}` is replaced, if that stands among the
- * arguments, or only in labels that are matched by their fields, as in `stop pod-xxx (jobId)`.
+ * arguments, or if the first arrow draws an ID that a later one repeats, as in `open (runId)`.
  */
-export function keepsKey(contract: Contract, { calls }: ValueRules): boolean {
-  const { key, instance, binding } = contract;
+export function keepsKey(contract: Contract, rules: ValueRules): boolean {
+  const [{ key, instance, binding }, { calls, constraints }] = [contract, rules];
   const drawn = calls.length === 0 ? [] : [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
   const isArgument = (name: string): boolean => drawn.some((one) => one.kind === 'name' && one.name === name);
-  const byFields = new Set(calls.filter(([, call]) => call.isOperation !== true).map(([index]) => index));
-  const isCaptured = contract.messages.some(({ keyed, index, entry }) => keyed && !byFields.has(entry?.of ?? index));
-  return instance !== undefined || key.some((name) => binding !== null || (isCaptured && !isArgument(name)));
+  const ids = new Set(keyDefinitions(contract, rules).filter(({ isStrict }) => isStrict));
+  const hasId = constraints.some(({ sources }) => sources.flat().some((one) => ids.has(one)));
+  const isEverywhere = contract.messages.every(({ keyed, kind }) => keyed || kind === 'reply');
+  const isBetter = isEverywhere || !hasId;
+  return instance !== undefined || key.some((name) => binding !== null || (isBetter && !isArgument(name)));
 }
 
 function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {

@@ -1,7 +1,8 @@
 import type { Matcher, Parameter, QueryParameter, TemplateSegment, UrlTemplate } from '../types.ts';
+import { printWords } from './label-words.ts';
 import { findRequest, withoutArguments, type RequestLine } from './request-line.ts';
 import { parametersIn, splitSegment } from './segments.ts';
-import { otherSpellings } from './spellings.ts';
+import { otherSpellings, plainLabel } from './spellings.ts';
 import { anyValue, decoded, printTemplate, queryOf, segmentsOf } from './template.ts';
 
 /** Parameters by name: those declared in the binding, then those guessed from placeholders in labels. */
@@ -97,9 +98,16 @@ export function matchDrawnText(
     return { template, also: [{ label }, ...(words === undefined ? [] : [{ words }])] };
   }
   const match = matchWords(label, parameters);
-  const also = otherSpellings(label).map((spelling) => matchWords(spelling, parameters));
+  const bare = hasPlaceholderBeforeBracket(match) ? [plainLabel(label).replace(BRACKET, '')] : [];
+  const also = [...otherSpellings(label), ...bare].map((spelling) => matchWords(spelling, parameters));
   return also.length === 0 ? match : { ...match, also };
 }
+
+const BRACKET = / ?\(.*/su;
+
+/** The event of `get {name} (runId)` may be `get n7`, with the rest in its fields. */
+export const hasPlaceholderBeforeBracket = ({ words = [] }: Pick<Matcher, 'words'>): boolean =>
+  /^[^(]*\{[^()]*\([^()]*\)$/u.test(printWords(words));
 
 /** The template of a request as a diagram spells it. */
 export function templateOf({ method, path, query }: RequestLine, parameters: Parameters): UrlTemplate {

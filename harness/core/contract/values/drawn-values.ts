@@ -1,5 +1,6 @@
 /** Parses the labels of a contract once, before it is known which fields a trace has. */
 import type { BindingContent } from '../binding/binding.ts';
+import { hasPlaceholderBeforeBracket } from '../patterns/placeholders.ts';
 import type { Contract, ContractMessage } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
 import {
@@ -71,6 +72,7 @@ function callOf(
   const call = template === undefined ? readDrawnCall(text, isVariable) : undefined;
   if (pattern !== undefined)
     return isOperation ? undefined : renamed(call ?? readSpacedCall(text, isVariable), pattern);
+  if (hasPlaceholderBeforeBracket(match)) return readOperation(text, isVariable);
   if (call !== undefined && !/^\d{3}\b/u.test(call.type)) return call;
   return isOperation ? readOperation(text, isVariable) : (call ?? readSpacedCall(text, isVariable));
 }
