@@ -94,8 +94,8 @@ describe('the README', () => {
     for (const command of ['npm ci', 'npm test']) expect(readFileSync('.ci/run', 'utf8')).toContain(command);
   });
 
-  test.each(['put.mmd', 'asdrawn.config.yaml'])('has %s of its example', (file) => {
-    expect(readme).toContain(readFileSync(`docs/examples/nodes/${file}`, 'utf8'));
+  test.each(['set.mmd', 'asdrawn.config.yaml'])('has %s of its example', (file) => {
+    expect(readme).toContain(readFileSync(`docs/examples/redis/${file}`, 'utf8'));
   });
 });
 
