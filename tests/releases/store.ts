@@ -135,12 +135,40 @@ function storeNodes(): void {
 function storeNodeFaults(): void {
   const replay = 'conformance --config faults/asdrawn.config.yaml --replay';
   const pause = `${replay} peer=2,clients=1/pause:peer@poll=2500`;
-  keep('faults-replay', 3, `${pause} --json`);
+  keep('faults-replay', 1, `${pause} --json`);
   fs.renameSync('faults/.asdrawn/grid/peer=2,clients=1_pause_peer_poll=2500', 'faults/logs');
-  keep('faults-logs', 3, 'check nodes/ping.mmd --trace faults/logs --no-config --json');
+  keep('faults-logs', 1, 'check nodes/ping.mmd --trace faults/logs --no-config --json');
   keep('nodes-after', 1, `${replay} peer=2,clients=1,after=1/hub:peer-2=800 --json`);
   keep('nodes-history', 1, `${replay} peer=2,clients=1+peer=2,clients=1/hub:peer-2=800 --json`);
   drop('faults/.asdrawn');
+}
+
+/** Replay IDs with a held arrow and with a fault on the wire, and the messages that the grid keeps. */
+function storeWire(): void {
+  const replay = 'conformance --config wire/asdrawn.config.yaml --replay peer=1,clients=1';
+  keep('wire-fault', 1, `${replay}/pause:peer-1@poll:before=2500 --json`);
+  keep('wire-hold', 1, `${replay}/hold:first@poll=500 --json`);
+  fs.renameSync('wire/.asdrawn/grid/peer=1,clients=1_hold_first_poll=500', 'wire/logs');
+  keep('wire-logs', 1, 'check nodes/ping.mmd --trace wire/logs --no-config --json');
+  drop('wire/.asdrawn');
+}
+
+/** A config with `read` and `setup`, and the reads that show a lost write. */
+function storeReads(): void {
+  const replay = 'conformance --config kept/asdrawn.config.yaml --replay clients=1/crash:store@put:before=300';
+  keep('kept-replay', 1, `${replay} --json`);
+  fs.renameSync('kept/.asdrawn/grid/clients=1_crash_store_put_before=300', 'kept/logs');
+  keep('kept-logs', 1, 'check kept/put.mmd --trace kept/logs --no-config --json');
+  drop('kept/.asdrawn');
+}
+
+/** A result that only a broken invariant fails. */
+function storeInvariant(): void {
+  const system = '--system $ROOT/reference-impl/simulation/index.ts';
+  write(`fuzz $ROOT/specs/create-pod ${system} --mutant create-one-too-many --out surplus`);
+  write('check $ROOT/specs/create-pod --trace surplus/trace.ndjson --save-result invariant.json');
+  drop('surplus');
+  keep('invariant-merge', 1, 'merge invariant.json --json');
 }
 
 /** A scenario with a held reply, and with the faults that occur at their step. */
@@ -300,6 +328,9 @@ storeServerConfig();
 storeRules();
 storeNodes();
 storeNodeFaults();
+storeWire();
+storeReads();
+storeInvariant();
 storeWindows();
 storeClocks();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
