@@ -1,6 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../core/base/diagnostics/index.ts';
-import { maskOutput, setCustomSecrets } from '../core/base/secrets/index.ts';
+import { clearShortSecrets, maskOutput, setCustomSecrets } from '../core/base/secrets/index.ts';
 import { shortenHelp } from './commands/short-help.ts';
 import { COMMANDS, type CommandRow } from './commands/table.ts';
 import { examples, type Run } from './commands/definition.ts';
@@ -70,6 +70,7 @@ export async function runProgram(
     return isUsageError ? EXIT_AUTHOR_ERROR : code;
   } finally {
     setCustomSecrets();
+    clearShortSecrets();
   }
 }
 

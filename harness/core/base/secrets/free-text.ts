@@ -7,6 +7,7 @@ import { blotOut, MASK, replaceRanges } from './mask-text.ts';
 import { isOrdinaryWord, mayBeName, WORD, wordsOf } from './ordinary-words.ts';
 import { isSecretName } from './patterns.ts';
 import { RUNTIME_ERROR, startsWithSystemError } from './runtime-errors.ts';
+import { shortSecretsInData, shortSecretsInProse } from './short-secrets.ts';
 import { isHiddenName, rangesOf, type ShownFields } from './shown-fields.ts';
 import type { ShownText } from './text-types.ts';
 
@@ -108,8 +109,19 @@ export const showKeepingLength = (text: string, shown: ShownFields, blot = blotO
 export const showPath = (text: string, shown: ShownFields): string =>
   text.replace(/[^:\n]+/g, (segment) => showText(segment, shown));
 
+/** The value of a used field, or of a run's key, which is shown whole unless it repeats a short secret. */
+export function showUsedValue<Value>(value: Value, shown: ShownFields): Value | string {
+  if (typeof value !== 'string' && typeof value !== 'number') return value;
+  const text = String(value);
+  const hidden = shortSecretsIn(text, shown);
+  return hidden.length === 0 ? value : replaceRanges(text, hidden, () => MASK);
+}
+
+const shortSecretsIn = (text: string, shown: ShownFields): Range[] =>
+  shown.hasWholeTexts ? shortSecretsInProse(text, shown) : shortSecretsInData(text, shown);
+
 function hiddenRanges(text: string, allowed: Allowed): Range[] {
-  const secrets = secretRanges(text, (one) => allowed.shown.isDrawn(one));
+  const secrets = [...secretRanges(text, (one) => allowed.shown.isDrawn(one)), ...shortSecretsIn(text, allowed.shown)];
   if (allowed.shown.hasWholeTexts) return secrets;
   const rest: Range[] = text.length > TEXT_CHARS_MAX ? [[TEXT_CHARS_MAX, text.length]] : [];
   return [...secrets, ...rest, ...ignoringColours(text.slice(0, TEXT_CHARS_MAX), (plain) => hiddenIn(plain, allowed))];

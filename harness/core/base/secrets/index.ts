@@ -2,6 +2,7 @@ export { hasSecret, MASK, maskKeepingLength, maskOutput, maskText, replaceSecret
 export { maskData, maskSource, type Disclosure } from './mask-data.ts';
 export { isHashed, isSecretName, looksGenerated } from './patterns.ts';
 export { isCustomSecretName, setCustomSecrets, showsAll, type CustomSecrets } from './custom.ts';
+export { addShortSecret, clearShortSecrets } from './short-secrets.ts';
 export { wordsOf } from './ordinary-words.ts';
 export { showCode, showKeepingLength, showMessageName, showText } from './free-text.ts';
 export { replaceLineSecrets } from './line-fields.ts';

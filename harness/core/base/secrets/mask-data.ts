@@ -1,6 +1,9 @@
 /** Prepares a verdict or other plain data for an output. */
 import { customRanges } from './custom.ts';
+import { showUsedValue } from './free-text.ts';
+import type { Range } from './colours.ts';
 import { createMasker, MASK } from './mask-text.ts';
+import { wordsOf } from './ordinary-words.ts';
 import { looksGenerated } from './patterns.ts';
 import {
   isSecretValue,
@@ -10,6 +13,7 @@ import {
   type ErrorSite,
   type LabelledEvent,
 } from './shown-events.ts';
+import { shortSecretsInProse } from './short-secrets.ts';
 import { isHiddenName, ShownFields, type UsedNames } from './shown-fields.ts';
 import { maskQuotedSql } from './payloads.ts';
 
@@ -44,14 +48,15 @@ export function maskData<T>(data: T, disclosure: Disclosure = EVERYTHING): T {
   const shown = new ShownFields(disclosure.used, disclosure);
   const masker = createMasker(secretValuesIn(data, isSecretKey), (text) => shown.isDrawn(text));
   const maskCredentials = memoized(masker);
+  const findShortSecrets = shortSecretFinder(data, shown);
   const maskAll = memoized((original) => {
     const text = maskQuotedSql(original);
-    return masker(text, customRanges(text));
+    return masker(text, [...customRanges(text), ...findShortSecrets(text)]);
   });
   const isHiddenKey = memoized((name) => isHiddenName(name) && !shown.has(name));
   const maskNamed = (fields: Fields, scope: Scope): Fields =>
     mapValues(fields, (value, name) =>
-      isSecretValue(name, value) || isHiddenKey(name) ? MASK : maskValue(value, scope),
+      isSecretValue(name, value) || isHiddenKey(name) ? MASK : maskValue(showUsedValue(value, shown), scope),
     );
   const maskField = (name: string, value: unknown, scope: Scope): unknown => {
     const own = STRUCTURE.has(name) ? { ...scope, mask: maskCredentials } : scope;
@@ -121,6 +126,20 @@ function secretValuesIn(data: unknown, isSecret: (name: string) => boolean): Rea
   };
   visit(data, false);
   return secrets;
+}
+
+/** A password in a test may be the name of its service, which a diagram or a line to paste needs as it is. */
+function shortSecretFinder(data: unknown, shown: ShownFields): (text: string) => Range[] {
+  let nodeWords: ReadonlySet<string> | undefined;
+  const isOfNode = (secret: string): boolean =>
+    (nodeWords ??= new Set([...new Set(nodesIn(data))].flatMap(wordsOf))).has(secret.toLowerCase());
+  return (text) => shortSecretsInProse(text, shown).filter((range) => !isOfNode(text.slice(...range)));
+}
+
+function nodesIn(data: unknown): string[] {
+  if (Array.isArray(data)) return data.flatMap(nodesIn);
+  if (!isRecord(data)) return [];
+  return isEvent(data) ? [data.from, data.to] : Object.values(data).flatMap(nodesIn);
 }
 
 function defineLazily(fields: Fields, name: string, compute: () => unknown): void {

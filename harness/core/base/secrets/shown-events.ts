@@ -2,7 +2,7 @@
 import { ellipsized } from '../text/index.ts';
 import { CODE_FIELD, LINE_FIELD, TEXT_FIELDS } from './convention-fields.ts';
 import { isCustomSecretName } from './custom.ts';
-import { showCode, showFieldName, showMessageName, showText } from './free-text.ts';
+import { showCode, showFieldName, showMessageName, showText, showUsedValue } from './free-text.ts';
 import { MASK } from './mask-text.ts';
 import { isHashed, isSecretName } from './patterns.ts';
 import { maskPayload, maskSpanLabel } from './payloads.ts';
@@ -58,7 +58,7 @@ export function showEvent(event: LabelledEvent, shown: ShownFields, key: readonl
     from: showNode(from),
     to: showNode(to),
     label: show(label),
-    ...(withValues !== undefined && { shown: withValues.replace(/^[^(]+/, show) }),
+    ...(withValues !== undefined && { shown: showUsedValue(withValues.replace(/^[^(]+/, show), shown) }),
     ...(attributes && { attributes: showAttributes(attributes, shown, values) }),
     ...(span && { span: { ...span, labels: span.labels.map(showSpanLabel) } }),
   };

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { readSpans } from '../../../sources/span-files/index.ts';
 import { entry, har, run, scratchFiles } from '../../../testing/cli/har.ts';
 
@@ -121,4 +121,68 @@ test('no report or saved file has a credential, and two runs give the same verdi
   expect(results[1]).toEqual(results[2]);
   for (const text of [...results.map(({ output }) => output), ...reports.map((name) => readFileSync(name, 'utf8'))])
     expect(text).not.toMatch(LEAK);
+});
+
+describe('a short or plain credential that recurs', () => {
+  const traceWith = (password: string) =>
+    file(
+      'short.har',
+      har([
+        entry(0, 'POST /login', { body: { password, otp: '482139' } }),
+        entry(10, `GET /verify/482139/${password}`, {
+          headers: { cookie: 'u=k9Zq1' },
+          reply: { hint: password, sent: 482139, user: 'k9Zq1' },
+        }),
+      ]),
+    );
+  const diagramOf = (request: string, reply: string) =>
+    file('short.mmd', `sequenceDiagram\nClient->>Server: ${request}\nServer-->>Client: ${reply}\n`);
+
+  test.each([
+    ['GET /verify/{a}/{b}', '404', 'sunflower'],
+    ['GET /verify/*/*', '404', 'sunflower'],
+    ['GET /verify/{a}/{b}', '404 (hint, sent, user)', 'sunflower'],
+    ['GET /verify/{a}/{b}', '404 (hint)', 'admin'],
+    ['GET /verify/{a}/{user}', '200 (user)', 'sunflower'],
+    ['POST /login', '404', 'sunflower'],
+  ])('is in no report of %s with the reply %s: %s', async (request, reply, password) => {
+    const flags = ['--html', '--markdown', '--junit', '--sarif', '--save-result'];
+    const reports = flags.map((flag) => file(`short${flag}`));
+    const check = ['check', diagramOf(request, reply), '--trace', traceWith(password)];
+    const results = [
+      await run(...check, ...flags.flatMap((flag, index) => [flag, reports[index] ?? ''])),
+      await run(...check, '--json'),
+    ];
+    expect(results.map(({ code }) => code)).not.toContain(2);
+    for (const text of [...results.map(({ output }) => output), ...reports.map((name) => readFileSync(name, 'utf8'))])
+      expect(text.match(new RegExp(`.{0,40}(?:482139|k9Zq1|${password}).{0,20}`, 'gu'))).toBeNull();
+  });
+
+  test('is not in verbose output, or in a recorded diagram', async () => {
+    const trace = traceWith('sunflower');
+    const verbose = await run('check', diagramOf('GET /verify/*/*', '404'), '--trace', trace, '--verbose');
+    const recorded = await run('record', '--trace', trace);
+    expect(verbose.output + recorded.output).not.toMatch(/sunflower|482139/u);
+    expect(recorded.output).toContain('GET /verify/{id}/{id2}');
+  });
+
+  test.each(['admin', 'sunflower'])('still matches the drawn segment %s, which is shown', async (password) => {
+    const [request, trace] = [`GET /verify/{a}/${password}`, traceWith(password)];
+    expect((await run('check', diagramOf(request, '200'), '--trace', trace)).code).toBe(0);
+    expect((await run('bind', diagramOf(request, '200'), '--trace', trace)).output).not.toContain('•••');
+    const { output } = await run('check', diagramOf(request, '404'), '--trace', trace, '--json');
+    expect(output).toContain(`"label": "GET /verify/•••/${password}"`);
+  });
+
+  test('stays where it is the name of a node', async () => {
+    const login = entry(0, 'POST http://petshop/login', { body: { password: 'petshop' } });
+    const { output } = await run('record', '--trace', file('node.har', har([login])));
+    expect(output).toContain('Client->>petshop: POST /login');
+  });
+
+  test('is forgotten when the command ends', async () => {
+    await run('record', '--trace', traceWith('sunflower'));
+    const other = file('other.har', har([entry(0, 'GET /sunflower', {})]));
+    expect((await run('record', '--trace', other)).output).toContain('GET /sunflower');
+  });
 });

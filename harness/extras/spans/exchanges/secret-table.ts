@@ -1,6 +1,6 @@
 /** Gives each credential a hash, and finds known credentials inside other text. */
 import { createHash, createHmac, randomBytes } from 'node:crypto';
-import { MASK } from '../../../core/base/secrets/index.ts';
+import { addShortSecret, MASK } from '../../../core/base/secrets/index.ts';
 
 const HASH_PREFIX = 'hashed-';
 const HASH_DIGITS = 20;
@@ -20,7 +20,8 @@ export const isHashed = (text: string): boolean =>
   text === MASK || (text.length === HASH_PREFIX.length + HASH_DIGITS && text.startsWith(HASH_PREFIX));
 
 /**
- * Whether a credential is unusual enough to search for. A plain word, such as `password`, also occurs in ordinary text.
+ * Whether a credential is unusual enough to search for. A plain word, such as `password`, also occurs in ordinary text,
+ * so it stays in the events, and is hidden when they are shown.
  */
 const isDistinctive = (text: string): boolean =>
   text.length >= 8
@@ -62,7 +63,9 @@ export class SecretTable {
   /** Removes a password. It gets no hash, because two runs of one user would be joined by it. */
   drop(password: string): string {
     if (password === '') return password;
-    if (isDistinctive(password) && !isHashed(password)) this.#remember([password], MASK);
+    if (isHashed(password) || NO_VALUE.test(password)) return MASK;
+    if (isDistinctive(password)) this.#remember([password], MASK);
+    else hideWhenShown(password);
     return MASK;
   }
 
@@ -103,6 +106,7 @@ export class SecretTable {
       // Store a copy, because a substring would keep the entire body that it came from in memory.
       this.#replacements.set(structuredClone(spelling), replacement);
       if (isDistinctive(spelling)) this.#index(spelling);
+      else addShortSecret(spelling);
     }
   }
 
@@ -117,6 +121,10 @@ export class SecretTable {
         [...lengths, spelling.length].sort((one, other) => other - one),
       );
   }
+}
+
+function hideWhenShown(password: string): void {
+  for (const spelling of withEncodings(password)) addShortSecret(spelling);
 }
 
 function withEncodings(text: string): string[] {
