@@ -5,7 +5,7 @@ import type { Request, Response } from 'express';
 import { resourceNamed } from '../api/index.ts';
 import { type Clock, type StoreWatch, systemClock } from '../client/index.ts';
 import type { Store } from '../store/index.ts';
-import { withCause } from '../tracing/index.ts';
+import { withCause, withoutWebPages } from '../tracing/index.ts';
 import type { Recorder } from '../tracing/index.ts';
 import { Delays } from './delays.ts';
 import { Exchange } from './exchange.ts';
@@ -121,7 +121,7 @@ class Assembly {
   async listen(port: number, host: string): Promise<{ readonly url: string; close(): Promise<void> }> {
     await this.#ready;
     // Node limits only the time to receive a request, so watches can stay open.
-    const server = createServer(this.app);
+    const server = createServer(withoutWebPages(this.app, host));
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject).listen(port, host, resolve);
     });

@@ -6,6 +6,7 @@ import express from 'express';
 import type { NextFunction, Request, Response, Router } from 'express';
 import { EventStream } from './event-stream.ts';
 import type { Recorder, TraceLine, TraceReading } from './types.ts';
+import { withoutWebPages } from './web-pages.ts';
 
 const NDJSON = 'application/x-ndjson';
 const EVENT_STREAM = 'text/event-stream';
@@ -57,7 +58,7 @@ export function createTraceEndpoint(recorder: Recorder): {
       app.use((_request, response) => {
         problem(response, 404, 'not-found', 'This server only has /trace');
       });
-      const server = createServer(app);
+      const server = createServer(withoutWebPages(app, host));
       await new Promise<void>((resolve, reject) => {
         server.once('error', reject).listen(port, host, resolve);
       });
