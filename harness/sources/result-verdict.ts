@@ -1,6 +1,6 @@
 import type { PartitionResult } from '../core/checker/results/partition-result.ts';
 import { firsts, verdictOfPlanned } from '../core/checker/results/result-verdict.ts';
-import type { SpecVerdict } from '../core/verdict/index.ts';
+import { withUnreadWords, type SpecVerdict } from '../core/verdict/index.ts';
 import type { Contract } from '../core/contract/index.ts';
 import { asOperations } from '../core/checker/matching/as-operations.ts';
 import { withValuePlans } from '../core/checker/values/value-plan.ts';
@@ -19,5 +19,5 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
     unobservable: firsts(unobservable),
   });
   const checked = spanValues && withValuePlans(asOperations(plan.contract), firsts(spanValues));
-  return verdictOfPlanned(checked ?? plan.contract, result);
+  return withUnreadWords(verdictOfPlanned(checked ?? plan.contract, result), contract);
 }

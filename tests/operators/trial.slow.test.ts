@@ -50,9 +50,16 @@ test.each(readdirSync(`${TRIAL}/variants`).filter((file) => !UNCHECKED.includes(
     const { outcome, settlement } = check(`variants/${file}`, log);
     // One true arrow of t11 is not in the vocabulary, so its request counts as undrawn.
     if (file === 't11.mmd') expect(settlement?.lines.join()).toMatch(/unread-arrow.*closed: false$/);
+    // t7 draws 3 replicas as an example, but its log also has StatefulSets with 1 and 2.
+    else if (file === 't7.mmd') expect(outcome).toBe('inconclusive');
     else expect(outcome === 'conforms').toBe(file.startsWith('t'));
   },
 );
+
+test('t7.mmd passes if it names no count of replicas', () => {
+  const text = textOf('variants/t7.mmd').replace('3 replicas', 'N replicas');
+  expect(verdictOf(text, recordedLog(`${TRIAL}/logs/go-guide-ok.log.gz`)).outcome).toBe('conforms');
+});
 
 test("the Go operator's test has the settings of the guide", () => {
   const guide = readFileSync('docs/kubernetes/operators.md', 'utf8').replaceAll('website-', 'cache-');

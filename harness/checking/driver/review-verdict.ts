@@ -4,7 +4,13 @@ import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { withReads } from '../../core/checker/reads/read-back.ts';
 import type { Contract } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import { specWithMissingEvidence, type SpecVerdict, asNotes, withNotes } from '../../core/verdict/index.ts';
+import {
+  specWithMissingEvidence,
+  type SpecVerdict,
+  asNotes,
+  withNotes,
+  withUnreadWords,
+} from '../../core/verdict/index.ts';
 import { sourceOf } from '../../sources/index.ts';
 import {
   doubtOfPass,
@@ -27,6 +33,7 @@ const REVIEWS: readonly Review[] = [
   (verdict, contract, { recorded }) => reviewLines(verdict, contract, linesOf(recorded)),
   (verdict, contract, { recorded }) => reviewMembers(verdict, contract, recorded),
   reviewTranslation,
+  withUnreadWords,
   reviewSingleBranches,
   (verdict, contract, { recorded }) => withReads(verdict, contract, recorded),
 ];

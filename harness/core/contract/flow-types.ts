@@ -190,4 +190,6 @@ export interface ReplicaCounts {
 export interface ArrowReading {
   readonly drawn: number;
   readonly text: string;
+  /** The stretches of the label, outside its brackets, that the reading leaves out. */
+  readonly unread?: readonly string[];
 }

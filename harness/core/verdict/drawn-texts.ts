@@ -1,5 +1,5 @@
 /** The texts of a diagram that say more than its arrows do, and whether they are checked. */
-import type { RuleText } from '../contract/index.ts';
+import type { Contract, RuleText } from '../contract/index.ts';
 import type { Diagram, Note } from '../diagram/index.ts';
 import type { SpecVerdict, UncheckedText } from './types.ts';
 
@@ -33,6 +33,23 @@ export function withDrawnNotes(verdict: SpecVerdict, diagram: Diagram): SpecVerd
   const others = uncheckedTexts.filter((text) => !isNote(text)).map((text) => ({ ...text, isChecked: false }));
   return { ...verdict, ...listUnchecked([...others, ...readNotes(diagram, arrowsAboveExits, rules)]) };
 }
+
+/** Adds the words that a vocabulary left unread to a verdict. The checker takes such a label as a whole. */
+export function withUnreadWords(verdict: SpecVerdict, { readings = [] }: Contract): SpecVerdict {
+  const { outcome, arrows, uncheckedTexts = [] } = verdict;
+  const words = readings.flatMap(({ drawn, unread = [] }) =>
+    arrows
+      .filter(({ index, events }) => index === drawn && events > 0)
+      .flatMap(({ file, line, column }) =>
+        unread.map((text): UncheckedText => ({ kind: 'prose', text, file, line, column, how: UNREAD_WORDS })),
+      ),
+  );
+  if (outcome === 'vacuous' || words.length === 0) return verdict;
+  const others = uncheckedTexts.filter(({ how }) => how !== UNREAD_WORDS);
+  return { ...verdict, uncheckedTexts: [...others, ...words].sort(byPosition) };
+}
+
+const UNREAD_WORDS = 'the vocabulary reads only verbs, objects, states, and the counts that the trace has';
 
 type Reading = Pick<DrawnText, 'isChecked' | 'how'>;
 

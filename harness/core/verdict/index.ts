@@ -21,7 +21,15 @@ export {
   type NoteKind,
   type PlainKind,
 } from './findings.ts';
-export { byPosition, nameOfKind, listUnchecked, readNotes, withDrawnNotes, type DrawnText } from './drawn-texts.ts';
+export {
+  byPosition,
+  nameOfKind,
+  listUnchecked,
+  readNotes,
+  withDrawnNotes,
+  withUnreadWords,
+  type DrawnText,
+} from './drawn-texts.ts';
 export { withJsonFields } from './json-fields.ts';
 export {
   asNotes,

@@ -11,6 +11,8 @@ export interface Kind {
   readonly effects: Set<string>;
   readonly states: Set<string>;
   hasBodies: boolean;
+  /** Some body has `spec.replicas`. */
+  hasReplicas?: true;
   /** The callers outside Kubernetes that create one, in the order in which they first do. */
   readonly creators: Set<string>;
 }
@@ -49,6 +51,8 @@ export const newKind = (resource: string, isCustom: boolean): Kind => ({
   creators: new Set(),
 });
 
+const REPLICAS = 'k8s.replicas.desired';
+
 const inventories = new WeakMap<Trace, Inventory>();
 
 /** The kinds are Kubernetes' own, and those that the log has. */
@@ -61,7 +65,7 @@ function collect({ events }: Trace): Inventory {
   for (const { event } of events) {
     const { attributes = {}, to, kind } = event;
     if (to !== 'ApiServer' || kind !== 'call' || !('k8s.resource' in attributes)) continue;
-    const shape = ['k8s.resource', CLIENT, EFFECTS, STATES].map((name) => attributes[name]).join();
+    const shape = ['k8s.resource', CLIENT, EFFECTS, STATES, REPLICAS].map((name) => attributes[name]).join();
     if (seen.has(shape)) continue;
     seen.add(shape);
     addKind(kinds, attributes);
@@ -89,6 +93,7 @@ function addKind(kinds: Map<string, Kind>, attributes: Attributes): void {
   if (attributes['k8s.caller'] === 'User' && wordsIn(attributes[EFFECTS]).includes('create'))
     kind.creators.add(String(attributes[CLIENT]));
   if (STATES in attributes) kind.hasBodies = true;
+  if (REPLICAS in attributes) kind.hasReplicas = true;
 }
 
 function addCaller(callers: Map<string, Caller>, attributes: Attributes): void {

@@ -27,7 +27,7 @@ type Verb =
 export interface Request extends Target {
   readonly verb: Verb;
   readonly states?: States;
-  /** The number in `scale Deployment to 0`. */
+  /** The number in `scale Deployment to 0` or `create Deployment with 3 replicas`. */
   readonly replicas?: string | undefined;
   /** Further effects that it must have, such as `spec.replicas`. */
   readonly changes?: readonly string[];
@@ -55,6 +55,9 @@ const VERBS: readonly (readonly [Verb, RegExp])[] = [
   ['get', startsWith('get|(re-?)?read|(re-?)?fetch|check|look ?up|load|retrieve|describe')],
   ['list', startsWith('list|watch|wait|poll|subscribe|observe')],
 ];
+
+/** The words of all verbs, wherever they stand. */
+export const VERB_WORDS = new RegExp(VERBS.map(([, { source }]) => source.slice(1)).join('|'));
 
 const BEFORE_VERB =
   /^((kubectl|server.side|merge|json|cascade|cascading|then|finally|client|controllerutil|r)[ .-]+)+/i;
@@ -117,8 +120,27 @@ function readClause(text: string, context: LabelContext): readonly (Request | un
   const ofPart = verb === 'get' ? undefined : partRequest({ text, rest, verb, target: targets[0] }, context);
   if (ofPart !== undefined) return [ofPart];
   if (verb === undefined) return [undefined];
-  const replicas = /^scal.* to (\d+)\b/i.exec(normalizeLabel(text))?.[1];
-  return withImplied(targets, rest, context).map((target) => target && { ...target, verb, replicas });
+  return withReplicas(
+    withImplied(targets, rest, context).map((target) => target && { ...target, verb }),
+    text,
+  );
+}
+
+const SCALED_TO = /^scal.* to (\d+)\b/;
+/** The wordings of an exact count. `at least 2 replicas` and `1 replica per zone` are none. */
+const EXACT_REPLICAS =
+  /(?:(?:\bwith |\(|, )(\d+) replicas?|(?:\bwith |\(|, )(?:spec[ .])?replicas ?[=:] ?(\d+))(?=$|[,)]| (?:and|from|for|using) \D)/;
+
+/** The exact number of replicas that a text names. */
+export const replicasIn = (text: string): string | undefined =>
+  EXACT_REPLICAS.exec(normalizeLabel(text))?.slice(1).join('');
+
+/** A scaling is about each of its objects. In `create Service and Deployment with 3 replicas`, only the last has them. */
+function withReplicas(requests: readonly (Request | undefined)[], text: string): readonly (Request | undefined)[] {
+  const scaled = SCALED_TO.exec(normalizeLabel(text))?.[1];
+  const replicasOf = (one: Request): string | undefined =>
+    one === requests.at(-1) && ['create', 'apply', 'update'].includes(one.verb) ? replicasIn(text) : undefined;
+  return requests.map((one) => one && { ...one, replicas: scaled ?? replicasOf(one) });
 }
 
 const OF_CONTENT =

@@ -16,6 +16,7 @@ import { withFlow } from './flow.ts';
 import { newKind, type Inventory } from './inventory.ts';
 import { assumptionOf, operatorOf, sharingNotes } from './operator.ts';
 import { partyOf, type Party } from './parties.ts';
+import { replicaReadingsOf, unreadWordsOf } from './read-words.ts';
 import { inventoryOfSaved, type SavedInventory } from './saved-inventory.ts';
 
 /** The kinds that the vocabulary for pods follows. It also knows their rollouts, replicas and containers. */
@@ -111,6 +112,7 @@ function read(own: Interpreted, content: BindingContent, inventory: Inventory): 
     if (details !== undefined) bound.set(one.arrow.index, { details, path: ['vocabulary'] });
     sent[one.arrow.index] = arrowOf(one, drawnApi < 0 ? parties.length : drawnApi);
   }
+  const textReadings = arrows.flatMap(replicaReadingsOf);
   return {
     bound,
     lifelines,
@@ -120,7 +122,8 @@ function read(own: Interpreted, content: BindingContent, inventory: Inventory): 
         ...findingsOf(understood, arrows, content),
         untested,
       }),
-      readings: readingsOf(arrows),
+      readings: readingsOf(arrows, inventory),
+      ...(textReadings.length > 0 && { textReadings }),
     }),
   };
 }
@@ -131,8 +134,12 @@ function lifelineOf(party: Party, casts: Casts): Lifeline {
   return lifeline.isMapped === true || traced.length === 0 ? lifeline : { ...lifeline, traced, isMapped: true };
 }
 
-const readingsOf = (arrows: readonly ReadArrow[]): NonNullable<Contract['readings']> =>
-  arrows.flatMap((one) => [readingOf(one) ?? []].flat().map((text) => ({ drawn: one.arrow.drawn, text })));
+const readingsOf = (arrows: readonly ReadArrow[], inventory: Inventory): NonNullable<Contract['readings']> =>
+  arrows.flatMap((one) =>
+    [readingOf(one) ?? []]
+      .flat()
+      .map((text) => ({ drawn: one.arrow.drawn, text, unread: unreadWordsOf(one, inventory) })),
+  );
 
 const waiversOf = ({ drawing, bound }: Interpreted): NonNullable<Flow['untested']> =>
   drawing.arrows.flatMap(({ index, drawn }) =>

@@ -12,4 +12,5 @@ export { inEnglish } from './languages.ts';
 export { timesOf } from './numbers.ts';
 export { anyOf } from './phrases.ts';
 export { INTERNAL, routeOf } from './routes.ts';
+export { unreadWordsIn, wordsPattern } from './unread-words.ts';
 export { isAboutOtherKinds } from './other-kinds.ts';

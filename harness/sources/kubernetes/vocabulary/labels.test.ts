@@ -61,3 +61,21 @@ test('the manual lists every phrase that is offered', () => {
   const examples = [...ROUTES.values()].flatMap((route) => route.examples);
   expect(examples.filter((example) => !manual.includes(`\`${example}\``))).toEqual([]);
 });
+
+test.each([
+  ['Kubelet->>API: update status with the Pod IP', ['with the Pod IP']],
+  ['Kubelet->>API: update status to Running', []],
+  ['Kubelet->>API: report that the Pod is ready', []],
+  ['Kubelet->>API: update status with 5 replicas', ['with 5 replicas']],
+  ['Kubelet->>Docker: start container as root', ['as root']],
+  ['Kubelet->>Docker: start the privileged container', ['privileged']],
+  ['Scheduler->>API: bind Pod to a node', []],
+  ['Scheduler->>API: bind Pod to the emptiest node', ['to the emptiest node']],
+  ['Scheduler->>API: POST /api/v1/namespaces/default/pods/web/binding', []],
+  ['API->>Scheduler: watch event: new Pod', []],
+  ['kubectl->>API: create Deployment with 3 replicas', []],
+  ['kubectl->>API: delete Pod --force', []],
+])('the words of "%s" that are not read are %j', (arrow, unread) => {
+  const [diagram] = readDocument(`sequenceDiagram\nUser->>API: create Pod\n${arrow}\n`, 'flow.mmd').value;
+  expect(compileContract(diagram!, [], { vocabulary: true }).value.readings?.at(-1)?.unread ?? []).toEqual(unread);
+});

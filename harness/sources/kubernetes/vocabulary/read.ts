@@ -6,6 +6,7 @@ import { withVocabulary } from './entries.ts';
 import { sharedExceptions } from './exceptions.ts';
 import { withFlow, type DiagramReading } from './flow.ts';
 import { overtakingNotes } from './overtaking.ts';
+import { withUnreadWords } from './read-words.ts';
 import { readingsOf } from './readings.ts';
 import { asUnplayable, isAboutOtherKinds } from './other-kinds.ts';
 
@@ -18,7 +19,11 @@ export const readKubernetes =
     return {
       ...read,
       withRules: (contract, sources) =>
-        withOvertakingNotes(withRules(contract, sources, { meanings, situations }), sources, options),
+        withOvertakingNotes(
+          withUnreadWords(withRules(contract, sources, { meanings, situations }), meanings),
+          sources,
+          options,
+        ),
     };
   };
 

@@ -31,6 +31,9 @@ const VERBS = {
   maintain: anyOf('heartbeat|drain|cordon|uncordon|taint|renew|register'),
 } as const;
 
+/** The words of all verbs. */
+export const VERB_PATTERNS: readonly RegExp[] = Object.values(VERBS);
+
 /** A clause without a verb, such as `Pod ready`, has the verb `is`. */
 export type Verb = keyof typeof VERBS | 'is';
 
