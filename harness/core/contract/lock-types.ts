@@ -53,6 +53,8 @@ export interface LockEntry {
   readonly digests?: readonly string[] | undefined;
   /** The accepted guesses that a branch handles a failed call, as in `charge() by abgelehnt`. */
   readonly handled?: readonly string[] | undefined;
+  /** The tests that are not checked, because they make more calls than can be recorded. */
+  readonly oversized?: readonly string[] | undefined;
   /** The tests whose paths varied between runs of the same code. */
   readonly varying?: readonly string[] | undefined;
   /** The tests with a run that another diagram describes better. */

@@ -171,7 +171,7 @@ export class CallChecker {
   #isStressTest(root: CallNode, group: TestGroup): boolean {
     if (isOverLimit(root) && group.decide((test) => mayLeaveOut(this.resolution.policy, test)) === true) {
       this.#evidence.addInTest('stress');
-      for (const test of group.tests) addNote(this.#resolved, { kind: 'untried', text: stressNote(test) });
+      for (const test of group.tests) addNote(this.#resolved, stressNote(test));
     }
     return this.#evidence.hasInTest('stress');
   }

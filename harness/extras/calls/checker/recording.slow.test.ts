@@ -71,6 +71,16 @@ describe('a test that makes too many calls', () => {
     expect(JSON.stringify(verdict)).toContain('is not checked, because it makes too many calls');
   });
 
+  test('blocks a pass if it is new, until the lock has it as too large', () => {
+    const verdict = after(traceOf(`test a\n  ${BUY}`), stressed);
+    expect([verdict.outcome, verdict.settlement?.lines.join()]).toEqual([
+      'inconclusive',
+      expect.stringContaining('changed-path'),
+    ]);
+    expect(verdict.paths!.entry.oversized).toEqual(['b']);
+    expect(after(stressed, stressed).outcome).toBe('conforms');
+  });
+
   test('does not pass if the lock has it, or without a lock', () => {
     expect([after(small, stressed).outcome, verdictOf(stressed).outcome]).toEqual(['inconclusive', 'inconclusive']);
   });

@@ -37,6 +37,7 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
     ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)].map(titleOfTest))})`),
     ...acceptedChanges(before, after),
     ...acceptedHandlers(before, after),
+    ...acceptedSizes(before, after),
     ...undrawn.map((call) => `left undrawn: ${call}`),
   ];
 }
@@ -44,6 +45,11 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
 function acceptedHandlers(before: LockEntry | undefined, { handled = [] }: LockEntry): string[] {
   const known = new Set(before?.handled);
   return handled.filter((name) => !known.has(name)).map((name) => `accepted as a handled error: ${name}`);
+}
+
+function acceptedSizes(before: LockEntry | undefined, { oversized = [] }: LockEntry): string[] {
+  const added = oversized.filter((test) => before?.oversized?.includes(test) !== true).map(titleOfTest);
+  return added.length === 0 ? [] : [`not checked, because they make too many calls (${testsText(added)})`];
 }
 
 function migration(before: LockEntry | undefined, after: LockEntry): string[] {

@@ -109,3 +109,14 @@ test('a command that runs no test is an error, whose hint names the setting of i
   writeFileSync(join(cwd, 'turbo.cjs'), "console.log('cache hit');\n");
   expect(run('check -- node turbo.cjs run test')).toEqual(result(2, /CLI450[^]*--env-mode=loose --force/u));
 });
+
+test('a new test that is too large to record blocks a pass, until the lock accepts it', () => {
+  const { run, read, edit } = bookings();
+  const check = 'check --max-nested-calls 50';
+  edit('app.cjs', 'new Ledger()', 'for (let i = 2; i < size; i++) new Till().charge(size);\n$&');
+  edit('stay.test.cjs', /$/u, "test('under load', () => new Bookings().book(99));\n");
+  expect(run(check)).toEqual(result(3, /too many calls[^]*--update-lock[^]*under load/u));
+  expect(run(`${check} -u`)).toEqual(result(0, /not checked, because they make too many calls.*under load/u));
+  expect(read('asdrawn.lock')).toMatch(/^version: 3$[^]*oversized:\s+- stay.test.cjs#under load/mu);
+  expect(run(check)).toEqual(result(0, /conforms/u));
+});

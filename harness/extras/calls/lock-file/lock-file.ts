@@ -85,8 +85,8 @@ function plainValueOf(document: Document): unknown {
 
 function diagramOf(value: unknown): LockedDiagram | undefined {
   const { version, file, name, paths, checked = [], undrawn = [], drawn, unchecked, varying, shared } = fieldsOf(value);
-  const { reads, conditions, digests, handled } = fieldsOf(value);
-  const lists = { checked, undrawn, drawn, unchecked, varying, shared, reads, conditions, digests, handled };
+  const { reads, conditions, digests, handled, oversized } = fieldsOf(value);
+  const lists = { checked, undrawn, drawn, unchecked, varying, shared, reads, conditions, digests, handled, oversized };
   const isPath = (path: unknown): path is LockedPath => {
     const { run, calls, failed = [], tests } = fieldsOf(path);
     return PATH_KINDS.some((kind) => kind === run) && [calls, failed, tests].every(isTexts);

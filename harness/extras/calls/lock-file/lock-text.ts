@@ -77,6 +77,7 @@ class Writer {
       conditions: listed(diagram.conditions) && onOneLine(diagram.conditions),
       digests: diagram.digests && onOneLine(diagram.digests),
       handled: listed(diagram.handled) && onOneLine(diagram.handled),
+      oversized: listed(diagram.oversized),
       paths,
     };
   }

@@ -13,6 +13,7 @@ import { entryOf } from './entry.ts';
 import type { KnownCode } from './known-code.ts';
 import { LockedTests } from './locked-tests.ts';
 import { lockedNames } from './paths.ts';
+import { oversizedTestsIn } from './stress-tests.ts';
 import { unlistedIn } from './unlisted.ts';
 
 /** What the paths add to a verdict. */
@@ -24,11 +25,12 @@ export interface Comparison extends PathReport {
   readonly tests: LockedTests;
   /** What a migrated entry lacks to judge the paths. */
   readonly unlisted: readonly string[];
-  /** The changes that may be harmless or bugs. `skipping` and `swapped` are tests. */
+  /** The changes that may be harmless or bugs. All but `handlers` are tests. */
   readonly doubts: {
     readonly handlers: readonly GuessedHandler[];
     readonly skipping: readonly string[];
     readonly swapped: readonly string[];
+    readonly oversized: readonly string[];
   };
 }
 
@@ -66,6 +68,7 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
     conditions: namesOf('conditions'),
     digests: namesOf('digests'),
     handled: acceptedHandlers(contract, paths),
+    oversized: oversizedTestsIn(tables),
   };
   const entry = entryOf(contract, tests, { paths: judged, lacking, ...lists });
   const { locked } = policyOf(contract);
@@ -93,6 +96,8 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
       handlers: unacceptedHandlers(before, paths),
       skipping: doubtfulSkips(contract, before, ofNewTests, lists.digests),
       swapped: changes.swapped,
+      oversized:
+        locked === undefined ? [] : lists.oversized.filter((test) => locked.oversized?.includes(test) !== true),
     },
     newTests: [...listed].filter((test) => tests.nameOf(test) === undefined),
   };

@@ -14,6 +14,7 @@ interface Recorded extends KnownCode {
   readonly paths: readonly TakenPath[];
   readonly undrawn: readonly string[];
   readonly handled: readonly string[];
+  readonly oversized: readonly string[];
   readonly lacking: readonly TakenPath[];
 }
 
@@ -67,7 +68,7 @@ export function entryOf(contract: Contract, tests: LockedTests, recorded: Record
   };
 }
 
-type Lists = Pick<LockEntry, 'undrawn' | 'handled' | keyof KnownCode>;
+type Lists = Pick<LockEntry, 'undrawn' | 'handled' | 'oversized' | keyof KnownCode>;
 
 function listsOf(sources: readonly Lists[]): Lists {
   const all = (key: keyof Lists): string[] => sorted(sources.flatMap((source) => source[key] ?? []));
@@ -77,6 +78,7 @@ function listsOf(sources: readonly Lists[]): Lists {
     conditions: all('conditions'),
     digests: all('digests'),
     handled: all('handled'),
+    oversized: all('oversized'),
   };
 }
 

@@ -30,6 +30,7 @@ const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed (
 const ACCEPT = '(if that is intended, run "check --update-lock")';
 const SKIPPING = `skipped a drawn call, and the conditions around the drawn calls are not in the lock ${ACCEPT}`;
 const SWAPPED = `numbered cases have swapped their paths, so either the table or the code has changed ${ACCEPT}`;
+const OVERSIZED = `made too many calls to be checked, and the lock has not accepted that ${ACCEPT}`;
 
 /** The notes of a suite. Those about what the lock lacks are given only if its runs conform. */
 export function notesOf(suite: Suite, conforms: boolean): Note[] {
@@ -100,11 +101,14 @@ function aboutDoubts({ contract, comparison: { doubts } }: Suite, conforms: bool
     ...handlers,
     ...aboutTests(SKIPPING, doubts.skipping.map(titleOfTest)),
     ...aboutTests(SWAPPED, doubts.swapped.map(titleOfTest)),
+    ...aboutTests(OVERSIZED, doubts.oversized.map(titleOfTest)),
   ];
 }
 
 const doubtedTests = ({ comparison: { doubts } }: Suite): string[] =>
-  [...doubts.handlers.map(({ path }) => path.test), ...doubts.skipping, ...doubts.swapped].map(titleOfTest);
+  [...doubts.handlers.map(({ path }) => path.test), ...doubts.skipping, ...doubts.swapped, ...doubts.oversized].map(
+    titleOfTest,
+  );
 
 function aboutLock(
   { arrows, comparison: { entry, newSteps, newTests } }: Suite,
