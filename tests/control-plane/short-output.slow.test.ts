@@ -28,7 +28,7 @@ async function checkBriefly(...args: string[]): Promise<string> {
   return output;
 }
 
-const SYSTEMS = ['testdata', 'exchanges/testdata/flows', 'exchanges/testdata/trials']
+const SYSTEMS = ['testdata', 'exchanges/testdata/flows', 'exchanges/testdata/recorded-systems']
   .flatMap((folder) => subfolders(join('harness/extras/spans', folder)))
   .flatMap((folder) =>
     readdirSync(folder)

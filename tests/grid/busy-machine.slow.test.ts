@@ -4,7 +4,7 @@ import { expect, jest, test } from '@jest/globals';
 import { Ambush } from '../../harness/grid/nodes/faults/ambush.ts';
 import { inCopyOf, runIn } from '../../harness/testing/cli/cases.ts';
 
-const SAGA = join(import.meta.dirname, 'testdata/faults-trial/saga');
+const SAGA = join(import.meta.dirname, 'testdata/fault-bugs/saga');
 /** Longer than the saga's three attempts to reserve a flight, after which it takes a path that is not drawn. */
 const STALL_MS = 3000;
 

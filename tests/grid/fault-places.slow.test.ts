@@ -94,7 +94,7 @@ for (const signal of ['SIGINT', 'SIGKILL'] as const)
     }),
   );
 
-const TRIAL = join(import.meta.dirname, 'testdata/faults-trial');
+const TRIAL = join(import.meta.dirname, 'testdata/fault-bugs');
 
 for (const [claim, system, bug, args, exit, text] of [
   ['a poll is found by the ID in its response', 'printq', '', 'clients=1/hold:first@job=500', 0, '7 of 7 arrows'],

@@ -175,7 +175,7 @@ for (const [system, bug, fault, reason] of [
   ['thumbs', 'no-fencing', 'pause:worker@lease-job=2500', /breaks "once per job"/],
 ] as const)
   together(`in the trial's system "${system}", the bug ${bug} violates`, () =>
-    inCopyOf(join(import.meta.dirname, 'testdata/faults-trial', system), async (folder) => {
+    inCopyOf(join(import.meta.dirname, 'testdata/fault-bugs', system), async (folder) => {
       const config = readFileSync(join(folder, CONFIG), 'utf8');
       writeFileSync(join(folder, CONFIG), config.replace(/\bnode (?=\w+\.mjs)/g, `BUG=${bug} node `));
       const { code, output } = await runIn(folder, ['conformance', '--config', CONFIG, '--replay', fault]);

@@ -108,7 +108,7 @@ describe('the grid of a system of nodes', () => {
   test(
     "finds a forgotten shard in a stranger's text logs",
     () =>
-      inCopyOf(join(import.meta.dirname, 'nodes-trial/scatter-search'), async (folder) => {
+      inCopyOf(join(import.meta.dirname, 'nodes-with-logs/scatter-search'), async (folder) => {
         writeFileSync(
           join(folder, CONFIG),
           readFileSync(join(folder, CONFIG), 'utf8').replace('Broker: ', 'Broker: BUG=fanout '),

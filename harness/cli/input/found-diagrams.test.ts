@@ -28,7 +28,7 @@ const WATCHES = ['scheduler', 'kubelet/node-1', 'kubelet/node-2'].map((src) => (
   dst: 'apiserver',
   msg: 'GET /api/v1/pods?watch=true',
 }));
-const LOG = readFileSync('tests/control-plane/wordings/trial/python/correct.jsonl', 'utf8').replace(
+const LOG = readFileSync('tests/control-plane/wordings/own-words/python/correct.jsonl', 'utf8').replace(
   /"seq".*?"src"/g,
   '"src"',
 );

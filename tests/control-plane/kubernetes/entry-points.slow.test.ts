@@ -44,7 +44,7 @@ const NATIVE = isDeepRun ? /\.ndjson\.gz$/ : /^(?!repeat-(?:a2|d[2-5])).*\.ndjso
 const OPERATORS = 'tests/operators';
 /** A kubelet whose request to the runtime is in no known words. It seems to be missing. */
 const UNREAD: Case = {
-  log: 'tests/control-plane/wordings/trial/go/correct.jsonl',
+  log: 'tests/control-plane/wordings/own-words/go/correct.jsonl',
   spec: POD,
   edit: (text) => text.replace(/"msg":"[^"]*"(?=.*"to":"docker)/g, '"msg":"frobnicate"'),
 };
@@ -58,9 +58,9 @@ const CASES: readonly Case[] = [
     log,
     spec: join(log, '../flow.mmd'),
   })),
-  ...filesIn(`${OPERATORS}/trial/logs`, /\.log\.gz$/).map((log) => ({
+  ...filesIn(`${OPERATORS}/planted-bugs/logs`, /\.log\.gz$/).map((log) => ({
     log,
-    spec: `${OPERATORS}/trial/diagrams/${basename(log).startsWith('go') ? 'cache-create' : 'runnerpool'}.mmd`,
+    spec: `${OPERATORS}/planted-bugs/diagrams/${basename(log).startsWith('go') ? 'cache-create' : 'runnerpool'}.mmd`,
   })),
   UNREAD,
 ];
@@ -134,8 +134,8 @@ test.each(ROWS.filter((_, at) => isDeepRun || at % 8 === 0))(
 test.each([
   ['tests/control-plane/wordings/planes/go/traces/good-all.json.gz', 'conforms'],
   ['tests/control-plane/wordings/planes/go/traces/bad-notify-before-commit.json.gz', 'violates'],
-  [`${OPERATORS}/trial/logs/go-ok1.log.gz`, 'conforms'],
-  [`${OPERATORS}/trial/logs/go-secret-late.log.gz`, 'violates'],
+  [`${OPERATORS}/planted-bugs/logs/go-ok1.log.gz`, 'conforms'],
+  [`${OPERATORS}/planted-bugs/logs/go-secret-late.log.gz`, 'violates'],
 ])('%s is among them, and %s', async (log, outcome) => {
   const { verdicts } = await load(CASES.find((one) => one.log === log)!);
   expect(outcomesOf(verdicts)).toEqual([outcome]);

@@ -84,7 +84,7 @@ test('the advice is not to edit an installed diagram', async () => {
   expect([code, /next: .*/.exec(output)?.[0]]).toEqual([1, expect.stringContaining('a copy of the diagram')]);
 });
 
-const TRIAL = 'tests/control-plane/wordings/trial/go';
+const TRIAL = 'tests/control-plane/wordings/own-words/go';
 
 test('explain translates the trace as check does, and plants its faults in the translation', async () => {
   const { output } = await run('explain', 'specs/create-pod/diagram.txt', '--trace', `${TRIAL}/correct.jsonl`);

@@ -1,4 +1,4 @@
-/** The advice for the planes in trial/ leads to the right verdicts, and an edited copy keeps the rest of its binding. */
+/** The advice for the planes in own-words/ leads to the right verdicts, and an edited copy keeps the rest of its binding. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { loadSpecs } from '../../../harness/cli/input/specs.ts';
@@ -21,7 +21,7 @@ const load = (text: string) => loadSpecs([file('copy.txt', text)], { vocabulary:
 const contractOf = async (text: string): Promise<Contract> => (await load(text)).specs[0]!.contract;
 
 function verdictOf(contract: Contract, log: string) {
-  const trace = readTraceText(readFileSync(`tests/control-plane/wordings/trial/${log}.jsonl`, 'utf8'), log).value;
+  const trace = readTraceText(readFileSync(`tests/control-plane/wordings/own-words/${log}.jsonl`, 'utf8'), log).value;
   return check(contract, trace, {
     complete: true,
     alignment: { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 },

@@ -51,7 +51,7 @@ describe('logs that were written without the manual', () => {
     ['h2/h2.edited', 'ok2', 0],
     ['h2/h2.edited', 'bug-dropchunk', 1],
   ])('%s with %s: exit code %d', async (name, log, exit) => {
-    const diagram = join(import.meta.dirname, 'trials', `${name}.mmd`);
+    const diagram = join(import.meta.dirname, 'real-protocols', `${name}.mmd`);
     const fields = name.startsWith('h2') ? ['--field', 'text=frame'] : [];
     const args = ['check', diagram, '--trace', join(diagram, '..', `${log}.jsonl`), ...fields];
     expect(await runProgram(captureIo(), args, '0')).toBe(exit);

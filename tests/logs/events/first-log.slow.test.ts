@@ -79,7 +79,7 @@ describe('kademlia', () => {
 });
 
 test('a reply that is doubled, but cannot be paired with a call, does not pass', async () => {
-  const folder = join(import.meta.dirname, 'trial', '07-pglite');
+  const folder = join(import.meta.dirname, 'bug-reports', '07-pglite');
   expect(await runIn(folder, ['check', 'diagram.mmd', '--trace', 'bad.jsonl'])).toEqual({
     code: 3,
     output: expect.stringContaining('draw it in each branch'),
@@ -95,7 +95,7 @@ test.each([
   ['10-smoltcp-dhcp', 'good.csv', 'bad.csv', 4],
   ['11-zeo', 'good-1.jsonl', 'bad-skip.jsonl', 17],
 ])('%s passes %s, and fails %s in line %d', async (name, good, bad, line) => {
-  const folder = join(import.meta.dirname, 'trial', name);
+  const folder = join(import.meta.dirname, 'bug-reports', name);
   const argsFor = (log: string) => ['check', 'diagram.mmd', '--trace', log];
   expect(await runIn(folder, argsFor(bad))).toEqual({
     code: 1,

@@ -185,20 +185,20 @@ describe('real programs', () => {
 
 describe('the trial', () => {
   test.each(['aiosmtpd', 'supervisord', 'websockets'])('%s: the careful binding is a working gate', (name) =>
-    inCopyOf(folderOf(`advice-trial/${name}`), async (copy) => {
+    inCopyOf(folderOf(`reviewed-logs/${name}`), async (copy) => {
       renameSync(join(copy, 'careful.bindings.yaml'), join(copy, 'flow.bindings.yaml'));
       expect(await exitCodes(copy)).toBe('0011');
     }),
   );
 
   test('a phrase keeps the sign of direction at the start of a string', () =>
-    inCopyOf(folderOf('advice-trial/websockets'), async (copy) => {
+    inCopyOf(folderOf('reviewed-logs/websockets'), async (copy) => {
       await reviewIn(copy, '--answer', 'all');
       expect(bindingIn(copy)).toMatch(/'< TEXT'[^]*'> TEXT'/);
     }));
 
   test("another form of a label, beside another arrow's word, confirms no line", () =>
-    inCopyOf(folderOf('advice-trial/rsyncd'), async (copy) => {
+    inCopyOf(folderOf('reviewed-logs/rsyncd'), async (copy) => {
       await bindIn(copy);
       expect(bindingIn(copy)).toContain('receive file: needs review');
       expect((await reviewIn(copy, '--answer', 'all', '8=5', '10=6', '12=0')).output).toContain(
@@ -207,7 +207,7 @@ describe('the trial', () => {
     }));
 });
 
-const TRIALS = ['trial', 'own-logs', 'advice-logs', 'advice-trial'].flatMap((trial) =>
+const TRIALS = ['bound-logs', 'own-logs', 'advice-logs', 'reviewed-logs'].flatMap((trial) =>
   readdirSync(folderOf(trial), { withFileTypes: true }).flatMap((one) =>
     one.isDirectory() ? `${trial}/${one.name}` : [],
   ),

@@ -65,7 +65,7 @@ test('bind takes a label that has a name next to it', () =>
   }));
 
 describe('real programs', () => {
-  const TRIAL = join(import.meta.dirname, 'trial');
+  const TRIAL = join(import.meta.dirname, 'bound-logs');
   const checked = (name: string, log: string) =>
     runIn(join(TRIAL, name), ['check', 'flow.mmd', '--trace', log, '--sure']);
 
@@ -141,7 +141,7 @@ test('--logs does not pass on guessed lines', async () => {
 });
 
 test('a line that is written late has the same outcome in a saved result', () =>
-  inCopyOf(join(import.meta.dirname, 'trial/flask-shop'), async (copy) => {
+  inCopyOf(join(import.meta.dirname, 'bound-logs/flask-shop'), async (copy) => {
     const binding = join(copy, 'flow.bindings.yaml');
     writeFileSync(binding, readFileSync(binding, 'utf8').replace(/^unordered.*/m, ''));
     const result = join(copy, 'result.json');

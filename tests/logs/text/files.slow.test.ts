@@ -13,7 +13,7 @@ describe('cases', () => {
 const STORED = [
   ['docs/examples/text-log', 'checkout.mmd', ['good.log', 'bug.log']],
   ...['dnsmasq', 'flask-shop', 'mosquitto', 'postgresql'].map(
-    (name) => [`tests/logs/text/trial/${name}`, 'flow.mmd', ['good.log', 'bug1.log']] as const,
+    (name) => [`tests/logs/text/bound-logs/${name}`, 'flow.mmd', ['good.log', 'bug1.log']] as const,
   ),
 ] as const;
 
@@ -52,7 +52,7 @@ test('a file that is not read is named', () =>
   }));
 
 describe('other systems', () => {
-  const NEWCOMER = join(import.meta.dirname, 'newcomer');
+  const NEWCOMER = join(import.meta.dirname, 'stored-forms');
   const codeOf = async (name: string, trace: string): Promise<number> =>
     (await runIn(join(NEWCOMER, name), ['check', 'flow.mmd', '--trace', trace, '--no-config'])).code;
 

@@ -98,7 +98,7 @@ describe('bind', () => {
   });
 
   test('captures a name that is the ID of a run, so that no client is left out', () =>
-    inCopyOf(join(import.meta.dirname, '../../core/rules/trial/paho-keepalive'), async (copy) => {
+    inCopyOf(join(import.meta.dirname, '../../core/rules/bug-reports/paho-keepalive'), async (copy) => {
       const { output } = await runIn(copy, ['bind', 'flow.mmd', '--trace', 'good.log', '--out', '-']);
       expect(output).toContain("PINGREQ: { line: '{run} -> PINGREQ' }");
     }));

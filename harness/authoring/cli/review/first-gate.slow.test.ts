@@ -6,7 +6,7 @@ import { isDeepRun } from '../../../testing/index.ts';
 
 const diagrams = [
   'testdata',
-  '../../../extras/spans/cli/testdata/trials',
+  '../../../extras/spans/cli/testdata/recorded-stacks',
   '../../../extras/spans/exchanges/testdata/flows',
 ]
   .flatMap((folder) => diagramsIn(join(import.meta.dirname, folder)))

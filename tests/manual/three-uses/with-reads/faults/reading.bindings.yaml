@@ -1,0 +1,1 @@
+accept: { stopped-run: ["PUT /archive", "200", "201", "503"] }
