@@ -260,6 +260,12 @@ describe('a recovery that is not drawn blocks', () => {
     expect(resultOf({ arrows, good: GOOD }, { victim })).toBe('conforms');
   });
 
+  test('no branch is proposed in which a crashed node would have to answer', () => {
+    const reasonAfter = (fault: string) => verdictOf(payment, { victim: 'shop place; shop charge', fault }).reason;
+    expect(reasonAfter('crash shop')).toContain('Shop cannot answer after its crash');
+    expect(reasonAfter('crash bank')).toContain('draw "break failure"');
+  });
+
   test('an arrow may come again later, but not first', () => {
     const victim = 'shop place; shop charge; shop approved; bank debit; shop paid';
     expect(resultOf(payment, { victim: `${GOOD}; shop approved` })).toBe('conforms');

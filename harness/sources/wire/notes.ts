@@ -4,6 +4,7 @@ import { showText, sentence, showAsIs, type ShownText } from '../../core/base/se
 import { shownBy } from '../../core/contract/index.ts';
 import { subjectOf, type Note } from '../../core/verdict/index.ts';
 import { isAnswer, isOnRoute, isReply, isToDisk, isToItself, mayWaitFor, type WireArrow } from './arrows.ts';
+import { isWrite } from './syncs.ts';
 import { assignedValuesOf } from './assigned.ts';
 import { isProvoked, type Exchange } from './attempts.ts';
 import type { RunReading } from './events.ts';
@@ -50,13 +51,12 @@ const arrowsWith = ({ runs, diagram }: WireReading, holds: (found: Found) => boo
 
 function seen(_: unknown, wire: WireReading): readonly Note[] {
   const arrows = arrowsWith(wire, ({ arrow }) => !isToItself(arrow));
+  const writes = arrows.filter((arrow) => isToDisk(arrow) && isWrite(arrow.message, wire.diagram));
+  const syncs = arrows.filter((arrow) => isToDisk(arrow) && !writes.includes(arrow));
   return [
     ...listed('advice', 'seen on the wire', arrows.filter(({ isSync }) => !isSync).map(quoted)),
-    ...listed(
-      'unrecorded',
-      'seen as a sync of any file that the node had written',
-      arrows.filter(isToDisk).map(quoted),
-    ),
+    ...listed('unrecorded', 'seen as a sync of any file that the node had written', syncs.map(quoted)),
+    ...listed('unrecorded', 'assumed, since a write is seen only with its sync', writes.map(quoted)),
   ];
 }
 

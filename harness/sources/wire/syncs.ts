@@ -36,7 +36,7 @@ export function findSyncs(run: WireRun, context: Context): void {
     .filter((duty) => isDue(duty.arrow) || timelySync(duty, run, context) !== undefined);
   const isFirst = (duty: Duty): boolean =>
     duties.find(({ arrow, cause }) => arrow === duty.arrow && cause === duty.cause) === duty;
-  for (const duty of duties.filter(isFirst)) (isWrite(duty, diagram) ? addWrite : findSync)(duty, run, context);
+  for (const duty of duties.filter(isFirst)) (isWrite(duty.drawn, diagram) ? addWrite : findSync)(duty, run, context);
 }
 
 /** Whether only the sync can show that its branch was taken: the branch has no other arrow, and the run took no other branch. */
@@ -55,7 +55,7 @@ function standsAlone({ message }: WireArrow, seen: readonly WireArrow[], { arrow
 }
 
 /** Of `write` and `fsync` in a row, only the second can be missing, since a sync counts only after a write. */
-function isWrite({ drawn }: Duty, { contract }: WireDiagram): boolean {
+export function isWrite(drawn: ContractMessage, { contract }: WireDiagram): boolean {
   const next = contract.messages.find(({ index, from }) => index > drawn.index && from !== drawn.to);
   return next?.from === drawn.from && next.to === drawn.to && isInSameOperands(drawn, next, contract);
 }

@@ -1,7 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
+import requireMatch from './require-match.mjs';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const DIAGRAMS = 'specs/diagrams.test.ts';
@@ -53,6 +54,13 @@ test('a -t that matches no test fails', () => {
   expect(status).toBe(1);
   expect(stderr).toContain('no test ran for -t "no such title"');
   expect(stderr).not.toContain('PASS');
+});
+
+test('a failing run ends by saying so', () => {
+  const error = jest.spyOn(console, 'error').mockImplementation(() => undefined);
+  requireMatch({ success: false } as never);
+  expect(error.mock.calls).toEqual([[expect.stringContaining('the test run failed')]]);
+  error.mockRestore();
 });
 
 test('no script sets a variable as only a POSIX shell can', () => {

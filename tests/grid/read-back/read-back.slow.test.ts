@@ -151,8 +151,9 @@ withStrace('an answer waits for a sync that is drawn without a reply', async () 
 withStrace('of a write and a sync in a row, the sync is the one that is missing', async () => {
   const arrows = SYNCED.replace('Store->>Disk', 'Store->>Disk: write\n$&');
   expect(await replay({ arrows }, 'clients=1')).toEqual(result(0, /5 of 5 arrows checked/));
-  const played = await replay({ arrows, env: 'MODE=write' }, 'clients=1', '--quiet-period', '500ms');
-  expect(played).toEqual(result(1, /"fsync" \(Store → Disk\) is missing/));
+  const played = await replay({ arrows, env: 'MODE=write' }, 'clients=1', '--quiet-period', '500ms', '--verbose');
+  expect(played).toEqual(result(1, /assumed, since a write .*: "write"[^]*"fsync" \(Store → Disk\) is missing/));
+  expect(played).not.toEqual(result(1, /seen as a sync/));
 });
 
 for (const fragment of ['opt if durable', 'loop until it is durable'])

@@ -42,7 +42,7 @@ export function promisesOf(run: FaultRun, scenario: Scenario): Broken {
   const early = run.abandoned.length > 0 ? [] : run.early.map((one) => earlyNote(one, contract));
   const { violations, notes } = isConfirmed(run, scenario)
     ? gapsOfConfirmed({ lacking, unexplained, early }, scenario)
-    : gapsOfOther({ lacking, unexplained, early }, contract);
+    : gapsOfOther({ lacking, unexplained, early }, scenario);
   const broken =
     violations[0] ??
     earlyAnswerIn(
@@ -192,14 +192,15 @@ const lostNote = ({ arrow }: Violation, contract: Contract): Note => ({
 const nameOf = (contract: Contract, arrow: number | null): string => arrowText(contract, contract.drawn[Number(arrow)]);
 
 /** A run without its answer may have gone on without an arrow. If it has not finished, it stopped at the first that it lacks. */
-function gapsOfOther({ lacking, unexplained, early }: Gaps, contract: Contract): Broken {
+function gapsOfOther({ lacking, unexplained, early }: Gaps, scenario: Scenario): Broken {
+  const { contract } = scenario;
   // No choice makes up for the answers that a count lacks.
   const short = unexplained.filter(({ kind, count }) => kind === 'missing' || count !== undefined);
   const all = [...lacking, ...short.map((one) => (one.kind === 'missing' ? one : asMissing(one)))];
   const first = Math.min(...all.map(({ arrow }) => Number(arrow)));
   const inOrder = all.toSorted((one, other) => Number(one.arrow) - Number(other.arrow));
   const skips = groupsOf(inOrder.filter(hasGoneOn), ({ mustFollow }) => mustFollow);
-  const stops = all.every(hasGoneOn) ? [] : [stoppedNote(first, contract)];
+  const stops = all.every(hasGoneOn) ? [] : [stoppedNote(first, scenario)];
   return {
     violations: unexplained.filter((one) => !short.includes(one)),
     notes: [...stops, ...skips.map(([one]) => skippedNote(one, contract)), ...early],
@@ -208,16 +209,25 @@ function gapsOfOther({ lacking, unexplained, early }: Gaps, contract: Contract):
 
 const asMissing = (early: Violation): Violation => ({ ...early, arrow: early.mustFollow, mustFollow: early.arrow });
 
-function stoppedNote(arrow: number, contract: Contract): Note {
-  const outermost = enclosingOperands(contract.fragments ?? [])(arrow).at(-1)?.fragment ?? contract.drawn[arrow];
-  const [first] = contract.drawn;
+function stoppedNote(arrow: number, scenario: Scenario): Note {
+  const { contract } = scenario;
   return {
     kind: 'stopped-run',
     subjects: arrowSubjects(contract, [arrow]),
     cases: arrowSubjects(contract, sameStopsOf(arrow, contract)),
     key: `a run stopped before ${nameOf(contract, arrow)}`,
-    fix: `to check how it ends, draw "break failure" above ${placeName(contract, outermost)}, with arrows such as "${first?.to}-->>${first?.from}: failed"`,
+    fix: adviceOnStop(arrow, scenario),
   };
+}
+
+/** No drawn branch helps if the node that would answer in it has crashed. */
+function adviceOnStop(arrow: number, scenario: Scenario): string {
+  const { contract, faults } = scenario;
+  const [first] = contract.drawn;
+  if (messagesOf(contract, 0).some(({ to }) => isOfNodes(to, crashesIn(faults), scenario)))
+    return `${first?.to} cannot answer after its crash, so accept the stop, or retry the request with the same ID`;
+  const outermost = enclosingOperands(contract.fragments ?? [])(arrow).at(-1)?.fragment ?? contract.drawn[arrow];
+  return `to check how it ends, draw "break failure" above ${placeName(contract, outermost)}, with arrows such as "${first?.to}-->>${first?.from}: failed"`;
 }
 
 /**

@@ -115,7 +115,7 @@ export class FaultPlan {
       .filter((role) => role.survives.some((kind) => this.#obstacleTo(kind, role) === undefined));
     return [
       ...ofKinds,
-      ...unseen.map(({ label }) => `faults at "${label}" (no run has that arrow)`),
+      ...unseen.map(({ label }) => `faults at "${label}" (no correct run has that arrow)`),
       ...spared.map(({ participant }) => unstruckLine(participant)),
     ];
   }
