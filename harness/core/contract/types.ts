@@ -530,8 +530,11 @@ export interface Contract {
   readonly since?: string;
   /** The event that ends an instance. */
   readonly ends?: EventPattern;
-  /** An instance runs through the diagram only once. */
-  readonly runs?: 'once';
+  /**
+   * `once`: an instance runs through the diagram only once. `found`: a source has found the run, so it lasts while any
+   * arrow may follow.
+   */
+  readonly runs?: 'once' | 'found';
   /** An error reply whose arrow is missing or names no status is a violation instead of a note. */
   readonly errors?: 'violate';
   /** How far two clocks may differ, if the binding or the config says so. */

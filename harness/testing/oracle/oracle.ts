@@ -529,12 +529,6 @@ function checkRuns(
   // A later run belongs to this instance only if a keyed event follows its start.
   const isOwn = (first: number): boolean => !hasKey || (moments[first] ?? LATER) <= lastKeyed;
   const concurrentMessages = messagesOfConcurrentLoops(executions.contract);
-  // With a key, or for a message of a concurrent loop, a new run requires that the current one cannot continue.
-  const mustBeExhausted = (past: number): boolean =>
-    hasKey ||
-    group.some(
-      ({ event, candidates }) => firstMomentOf(event) === moments[past] && (candidates & ~concurrentMessages) === 0,
-    );
   const run = (first: number, past: number): readonly Observation[] | null =>
     observationsBetween(group, moments[first] ?? LATER, moments[past] ?? LATER);
   const isViable = (first: number, past: number, allowsUnobservedSends = false): boolean => {
@@ -545,8 +539,21 @@ function checkRuns(
     const observations = run(first, past);
     return observations !== null && executions.some({ observations, allowsPending: false });
   };
-  const mayEndRun = (first: number, past: number): boolean =>
-    isComplete(first, past) && !(mustBeExhausted(past) && canContinue(executions, run(first, past) ?? []));
+  // A run that could continue ends only at a message outside concurrent loops. With a key, the event must have that key,
+  // the diagram must require an arrow, and it must not have that message next, whatever the values and constraints.
+  const endsOpenRun = (observations: readonly Observation[], { event, candidates }: Matched): boolean => {
+    const starts = candidates & ~concurrentMessages;
+    if (!hasKey) return starts !== 0;
+    if (!keys.has(event) || executions.some({ observations: [], allowsPending: false })) return false;
+    const drawn = new Executions({ ...executions.contract, ordered: [], lifetimes: [] });
+    return (starts & ~nextSends(drawn, observations)) !== 0;
+  };
+  const mayEndRun = (first: number, past: number): boolean => {
+    const observations = run(first, past) ?? [];
+    const next = group.filter(({ event }) => firstMomentOf(event) === moments[past]);
+    if (!isComplete(first, past)) return false;
+    return next.every((one) => endsOpenRun(observations, one)) || nextSends(executions, observations) === 0;
+  };
   const hasUnobservedEnds = group.some(({ event: { point } }) => point === 'send' || point === 'receive');
   // An unobserved send is known only from its receipt, so a prefix may be viable although a shorter one is not.
   const longestPrefixEnd = (first: number, isViableUntil: (past: number) => boolean): number => {
@@ -611,11 +618,14 @@ function positionsOf({ seq, receivedSeq, kind, point }: TraceEvent): Observation
   return { send: seq, receipt: receivedSeq ?? seq };
 }
 
-function canContinue(executions: Executions, run: readonly Observation[]): boolean {
-  return executions.contract.messages.some(
-    ({ index, entry }) =>
-      entry === undefined && executions.some({ observations: [...run, anySendOf(index)], allowsPending: true }),
-  );
+/** A bit mask of the messages that may be sent next. */
+function nextSends(executions: Executions, run: readonly Observation[]): number {
+  return executions.contract.messages
+    .filter(
+      ({ index, entry }) =>
+        entry === undefined && executions.some({ observations: [...run, anySendOf(index)], allowsPending: true }),
+    )
+    .reduce((mask, { index }) => mask | (1 << index), 0);
 }
 
 function firstMomentOf(event: TraceEvent): number {

@@ -1,6 +1,7 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { startsLate } from './late-start.ts';
+import { restartingMessages } from './next-run.ts';
 import { baseOf, candidatesOf, stepTerm, type Letter, type Machine } from './step.ts';
 
 /** The outcome of one linearization. `begun-before`: its first event cannot start the diagram. */
@@ -136,7 +137,13 @@ export class InstanceTransitions {
     const canStartRun = (message: number): boolean =>
       !machine.inConcurrentLoop.has(baseOf(this.#context.machine, message)) &&
       stepTerm(machine, machine.initial, message, letter) !== FAIL;
-    return !isKeyed && candidatesOf(letter).some(canStartRun);
+    const starts = candidatesOf(letter).filter(canStartRun);
+    return isKeyed ? this.#restartsKey(term, letter, starts) : starts.length > 0;
+  }
+
+  #restartsKey(term: Term, { matchedEvent }: Letter, starts: readonly number[]): boolean {
+    const { machine, hasFullKey } = this.#context;
+    return hasFullKey(matchedEvent) && restartingMessages(machine, term, starts).length > 0;
   }
 
   #isExhausted({ consumed }: InstanceState, message: number): boolean {

@@ -101,7 +101,8 @@ const variants = perContract(() => new BoundedMap<Contract>(VARIANTS_MAX));
 function contractOfRun(contract: Contract, key: readonly string[], absent: readonly number[]): Contract {
   if (key.length + absent.length === 0) return contract;
   return variants(contract).getOrInsertComputed(`${key.join()} ${absent.join()}`, () => {
-    const variant = { ...contract, key, term: makeOptional(contract.term, absent) };
+    const runs: Contract['runs'] = contract.runs ?? 'found';
+    const variant = { ...contract, key, runs, term: makeOptional(contract.term, absent) };
     delete variant.exceptions;
     return variant;
   });

@@ -3,6 +3,7 @@ import { decide, type Finding, type InstanceVerdict, type Outcome, type Violatio
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 import { startsLate } from '../automaton/late-start.ts';
+import { restartingMessages } from '../automaton/next-run.ts';
 import { breaksRule } from '../automaton/run-state.ts';
 import { baseOf, candidatesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
 import { checkValues, NO_FAULTS, withValueNotes } from './values/check-values.ts';
@@ -170,14 +171,17 @@ export class InstanceMonitor {
     const probe: Letter =
       letter.mayBeginRun === true ? { ...letter, unobservedSends: new Map(), overtaking: new Map() } : letter;
     if (run.residual.allows(probe) || !run.canStartWith(letter)) return false;
-    if (run.residual.isExhausted) return true;
-    // With a key, a loop may still repeat, and its next iteration must not be mistaken for a new run.
-    if (namesOneRun(this.#context.slice, this.#machine.contract)) return false;
-    // Concurrent loops repeat forever, so their messages never show that a run is over.
-    const starts = candidatesOf(letter).filter(
-      (message) => !this.#machine.inConcurrentLoop.has(baseOf(this.#machine, message)),
-    );
-    return run.canStartWith(letter, starts);
+    return run.residual.isExhausted || run.canStartWith(letter, this.#messagesEndingRun(letter));
+  }
+
+  /** The letter's messages that show that a complete run is over, although it could continue. */
+  #messagesEndingRun(letter: Letter): readonly number[] {
+    const machine = this.#machine;
+    // Concurrent loops repeat forever, so their messages never show that.
+    const messages = candidatesOf(letter).filter((message) => !machine.inConcurrentLoop.has(baseOf(machine, message)));
+    if (!namesOneRun(this.#context.slice, machine.contract)) return messages;
+    // An event without the key may start the run of another instance.
+    return this.#hasFullKey(letter.matchedEvent) ? restartingMessages(machine, this.#run.residual.term, messages) : [];
   }
 
   #checkRunLimit(): void {

@@ -114,7 +114,7 @@ export class InstanceChecker {
 function searchRuns({ model, originals }: Variant, entries: EntriesByLog, key: Slice['key']): RunsResult {
   const { contract } = model;
   const singleRun = model.search(entries);
-  const mayRepeat = singleRun.outcome === 'violates' && (key.size === 0 || hasBoundedRuns(contract));
+  const mayRepeat = singleRun.outcome === 'violates' && (key.size === 0 || hasCountableRuns(contract));
   const repeated = mayRepeat ? model.search(entries, { isRepeated: true }) : null;
   // With `runs: once`, the logs violate whether or not they fit several runs. So an inconclusive search for several
   // runs must not replace the violation.
@@ -143,8 +143,12 @@ function hasOptionalReceipt({ contract }: LogModel, entries: EntriesByLog): bool
 }
 
 /**
- * Whether the diagram has no unbounded loop. An instance with a key starts a new run only when its run cannot continue,
- * which never happens with such a loop.
+ * Whether the runs of one key can be counted. An unbounded loop looks like a further run, unless an arrow outside all
+ * fragments marks each run. Concurrent loops never end.
  */
-export const hasBoundedRuns = ({ term }: Contract): boolean =>
-  !nodesOf(term).some((node) => node.kind === 'concurrent' || (node.kind === 'loop' && node.max === null));
+export function hasCountableRuns({ term }: Contract): boolean {
+  const nodes = nodesOf(term);
+  if (nodes.some(({ kind }) => kind === 'concurrent')) return false;
+  const isMarked = term.kind === 'seq' && term.items.some(({ kind }) => kind === 'message');
+  return isMarked || !nodes.some((node) => node.kind === 'loop' && node.max === null);
+}

@@ -4,7 +4,7 @@ import { asNotes, type InstanceVerdict, type Note } from '../../verdict/index.ts
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { type MatchedLog, lifelinesOfLog } from './events.ts';
-import { hasBoundedRuns } from './instance.ts';
+import { hasCountableRuns } from './instance.ts';
 import { unobservablePreconditions } from './preconditions.ts';
 import { declinedRules } from './supports.ts';
 
@@ -58,7 +58,7 @@ export function runWarnings(contract: Contract, instances: readonly InstanceVerd
       : [
           `the logs contain several consecutive runs of the diagram${repeatedCount === 1 ? '' : `, in ${repeatedCount} instances`}`,
         ]),
-    ...(mayBeSecondRun && contract.key.length > 0 && !hasBoundedRuns(contract)
+    ...(mayBeSecondRun && contract.key.length > 0 && !hasCountableRuns(contract)
       ? [
           'an instance was checked as one run, because a second run of this diagram would look like another loop iteration',
         ]

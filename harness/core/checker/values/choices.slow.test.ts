@@ -377,13 +377,13 @@ describe("a heartbeat that takes an OK before replies with an arrow's own text",
 });
 
 table(
-  'a diagram that ends in a break runs once for each key',
+  'under runs: once, a diagram that ends in a break runs once for each key',
   'A-)B: charge; break declined; B-)C: warn; end',
   [
     ['violates', 'a second charge', 'begin; A>B charge order=1; A>B charge order=1'],
     ['conforms', 'two orders', 'begin; A>B charge order=1; A>B charge order=2; B>C warn order=2'],
   ],
-  'instance: order\nparameters: { order: order }',
+  'instance: order\nparameters: { order: order }\nruns: once',
 );
 
 const saved = (id: number): string => `A>B Save jobId=${id}; B>A Saved jobId=${id}`;

@@ -114,9 +114,9 @@ const isUnordered = ({ time, candidates }: Step): boolean =>
 
 /** The choices that need no doubt. A key that values have given may be used again as soon as its run can end. */
 export function certainFreedom({ machine: { contract }, slice }: InstanceContext): Freedom {
-  const runs = contract.runs ?? (namesOneRun(slice, contract) ? 'of-one-key' : 'in-sequence');
+  const repeated = namesOneRun(slice, contract) ? 'of-one-key' : 'in-sequence';
   return {
-    runs,
+    runs: contract.runs === 'once' ? 'once' : repeated,
     isLenient: false,
     pairsFreely: false,
     namesMayDiffer: false,

@@ -1,5 +1,6 @@
 /** Lists the places that a step may have in a reading: in a current run, in the background, or at the start of a run. */
 import { requiresMoreThanLoops } from '../../automaton/loop-runs.ts';
+import { allowsRestarts } from '../../automaton/next-run.ts';
 import { hasFanOuts, pathTo, repeats, scopeOf } from '../members/layout.ts';
 import { NO_CAST } from '../members/nodes.ts';
 import { starterOf } from '../members/starters.ts';
@@ -220,7 +221,7 @@ export class Placer {
   }
 
   /**
-   * As without fan-outs, a run takes every event that it can, and under one key it lasts while any arrow may follow. But
+   * As without fan-outs, a run takes every event that it can, and under one key it lasts while that arrow may follow. But
    * a first arrow that no loop repeats always ends a run with counts, since that need never finish.
    */
   #mayFollow(previous: Part, move: Move): boolean {
@@ -229,8 +230,14 @@ export class Placer {
     if (previous === DONE || this.#evidence.unobserved !== 0n) return true;
     const isRepeated = pathTo(machine.contract, move.candidate.message).some(repeats);
     if (this.#runs === 'overlapping') return this.#mayOverlap(previous, move, isRepeated);
-    if (this.#runs === 'of-one-key' && (isRepeated || orderings.gates.length === 0)) return !this.#hasOptions(previous);
+    if (this.#runs === 'of-one-key' && (isRepeated || orderings.gates.length === 0))
+      return this.#mayRestartKey(previous, move);
     return previous.take(move, undefined).every(({ obstacles }) => obstacles.length > 0);
+  }
+
+  #mayRestartKey(previous: Part, { candidate }: Move): boolean {
+    const isPast = (previous.mask & candidate.bit) === 0n;
+    return (isPast && allowsRestarts(this.#program.machine)) || !this.#hasOptions(previous);
   }
 
   #mayOverlap(previous: Part, { candidate }: Move, isRepeated: boolean): boolean {
