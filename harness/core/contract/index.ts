@@ -57,7 +57,7 @@ export { capturesOf, matchDrawnText, Parameters } from './patterns/placeholders.
 export { findCommand, statedCommand, statedRequest } from './patterns/stated-operation.ts';
 export { printSegment } from './patterns/segments.ts';
 export { plainLabel } from './patterns/spellings.ts';
-export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-names.ts';
+export { GATEWAY_STATUSES, GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-names.ts';
 export { ExpressionErrors, failureOf, type ExpressionProblem } from './expressions/expression-errors.ts';
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';

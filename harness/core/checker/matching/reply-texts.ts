@@ -16,6 +16,7 @@ import { argumentsTest, foldSpaces, hasDrawnConstant, nameOfLabel } from './argu
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
+import { isStatusUnconfirmed } from './status-words.ts';
 import { NO_VALUES } from './value-sets.ts';
 import { allowsMessage } from './value-marks.ts';
 import { refusesDrawn, undrawnAlarm, drawsGrant, drawsSuccess, setbackWordOf } from './refusals.ts';
@@ -113,7 +114,8 @@ const repliesWithText = perContract(({ messages }): ReadonlyMap<number, Contract
 /** Tells apart the events that get different notes about their text. Empty if that is not compared. */
 export function replyTextKey(contract: Contract, index: number, event: TraceEvent): string {
   const fit = { same: '=', other: '~', uncompared: '' }[textFitOf(contract, index, event)];
-  return `${isInOtherWords(contract, index, event) ? '!' : fit}${undrawnFailureField(contract, index, event) ?? ''}`;
+  const doubt = isStatusUnconfirmed(contract, index, event) ? '?' : '';
+  return `${isInOtherWords(contract, index, event) ? '!' : fit}${doubt}${undrawnFailureField(contract, index, event) ?? ''}`;
 }
 
 /** The field in which a plain reply reports an error, as `success: false` does, while its arrow draws a success. */

@@ -137,7 +137,8 @@ export const canAgree = (one: StatusRule, other: StatusRule): boolean =>
 const acceptsExample = (rule: StatusRule, other: StatusRule): boolean =>
   rulesIn(other).some((one) => compareStatus(rule, statusOfCode(exampleOf(one))) === 'fits');
 
-const rulesIn = (rule: StatusRule): readonly SingleStatusRule[] => (rule.kind === 'anyOf' ? rule.rules : [rule]);
+/** The alternatives of a rule. */
+export const rulesIn = (rule: StatusRule): readonly SingleStatusRule[] => (rule.kind === 'anyOf' ? rule.rules : [rule]);
 
 function exampleOf(rule: SingleStatusRule): number {
   switch (rule.kind) {

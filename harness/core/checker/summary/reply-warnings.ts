@@ -20,6 +20,7 @@ import { arrowText, timesText, arrowSubjects } from './arrow-names.ts';
 import { countAll, type Findings, timesTaken } from './findings.ts';
 import type { Note } from '../../verdict/index.ts';
 import { replyTextNotes } from './reply-text-notes.ts';
+import { unconfirmedStatusNotes } from './unconfirmed-statuses.ts';
 
 /** Warns about statuses that could not be checked. */
 export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
@@ -28,9 +29,9 @@ export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
     const replies = count === 1 ? '1 reply has' : `${count} replies have`;
     return count === 0 ? [] : [`${replies} no status, although ${where}, so the status was not checked`];
   };
-  const named = inside.filter(({ messages }) =>
-    messages.some((one) => contract.messages[one]?.match.status !== undefined),
-  );
+  const named = inside
+    .filter(({ messages }) => messages.some((one) => contract.messages[one]?.match.status !== undefined))
+    .filter(({ sourced }) => httpStatusOf(sourced.event) === undefined);
   // An `ok` is all that a drawn `ok` asks for.
   const repeatsText = ({ messages, sourced: { event } }: MatchedEvent): boolean =>
     messages.some((one) => textFitOf(contract, one, event) === 'same');
@@ -109,6 +110,7 @@ export const proseReplyWarnings = (findings: Findings): readonly Note[] => [
   ...acceptedErrorWarnings(findings),
   ...wrongBranchWarnings(findings),
   ...acceptedSuccessWarnings(findings),
+  ...unconfirmedStatusNotes(findings),
   ...replyTextNotes(findings),
   ...divertedReplyWarnings(findings),
 ];

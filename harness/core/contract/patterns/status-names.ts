@@ -22,6 +22,15 @@ export const GRPC_ERRORS: ReadonlyMap<number, { readonly name: string; readonly 
   [16, { name: 'UNAUTHENTICATED', http: [401] }],
 ]);
 
+/** By gRPC code without an `http` list: the HTTP status that gateways give it. */
+export const GATEWAY_STATUSES: ReadonlyMap<number, number> = new Map([
+  [1, 499],
+  [2, 500],
+  [10, 409],
+  [13, 500],
+  [14, 503],
+]);
+
 /** Common HTTP reason phrases, in lower case. */
 export const REASON_PHRASES: ReadonlyMap<string, number> = new Map([
   ['switching protocols', 101],
