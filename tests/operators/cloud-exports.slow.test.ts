@@ -108,6 +108,30 @@ test('an entry may be an object in its record, and its own fields say nothing ab
   expect(await resultIn(pretty(records))).toMatch(/^conforms/);
 });
 
+describe('the JSON export of Logs Insights', () => {
+  const rowsOf = (entries: readonly Entry[], count: number) =>
+    [...textsOf(entries), ...Array.from({ length: count - entries.length }, () => OTHER_LINE)].map((text) => ({
+      '@timestamp': TIME,
+      '@message': text,
+    }));
+
+  test.each([1000, 10_000])('cannot pass with %i rows, which is a usual limit', async (count) => {
+    const { trace, diagnostics } = await read(pretty(rowsOf(GOOD, count)));
+    expect(resultOf(FLOW, trace)).toMatch(/^inconclusive/);
+    expect(JSON.stringify(diagnostics)).toContain(`${count} rows`);
+  });
+
+  test.each([999, 1001])('decides with %i rows', async (count) => {
+    expect(await resultIn(pretty(rowsOf(GOOD, count)))).toMatch(/^conforms/);
+    expect(await resultIn(pretty(rowsOf(BAD, count)))).toMatch(/^violates/);
+  });
+
+  test('is the only form of records in which 1,000 are suspect', async () => {
+    const records = rowsOf(GOOD, 1000).map((row) => ({ log: row['@message'], stream: 'stdout' }));
+    expect(await resultIn(jsonLines(records))).toMatch(/^conforms/);
+  });
+});
+
 test('an entry that is in two categories counts once', async () => {
   const { trace } = await read(jsonLines(recordsOf(textsOf([...GOOD, ...GOOD]))));
   expect(trace.events.map(({ event }) => event)).toEqual(traceOf(GOOD).events.map(({ event }) => event));

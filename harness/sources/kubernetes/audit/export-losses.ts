@@ -1,6 +1,6 @@
 /** The signs that an export lacks a part of the audit log, so that it can neither pass nor violate. */
 import { signsOfMorePages } from '../../../core/trace/index.ts';
-import { numberAt, textAt } from './json.ts';
+import { numberAt, textAt, valueAt } from './json.ts';
 
 /** What is missing, and how to get it. It never quotes an entry. */
 export interface Loss {
@@ -38,6 +38,19 @@ export function missingPages(envelope: Readonly<Record<string, unknown>>, count:
     reason: `the export may lack audit entries: ${sign}`,
     hint: PAGES_HINT,
   }));
+}
+
+/** The default limit of a query in Logs Insights, and its highest. */
+const INSIGHTS_LIMITS = [1000, 10_000];
+
+/** Whether a record is a row that the console of Logs Insights has exported. Only its queries give the field that name. */
+export const isInsightsRow = (record: unknown): boolean => valueAt(record, '@message') !== undefined;
+
+/** Such an export does not say that the limit of its query has cut it off. */
+export function missingRows(count: number): readonly Loss[] {
+  const reason = `the export may lack audit entries: it has ${count} rows, which is a usual limit of Logs Insights`;
+  const hint = 'query a shorter time, or use aws logs filter-log-events or get-query-results';
+  return INSIGHTS_LIMITS.includes(count) ? [{ kind: 'lost', reason, hint }] : [];
 }
 
 /** Logs Insights returns the rows that it has so far, up to the limit of the query. */

@@ -1,5 +1,6 @@
 /** Reads an audit log that a cloud or a log collector has exported, or says why it cannot be read. */
 import type { Document, Wrapping } from '../../span-files/index.ts';
+import { isInsightsRow, missingRows } from './export-losses.ts';
 import { findEntries } from './wrapped-entries.ts';
 
 /** Each export has all the words of one row, in any notation, so that CSV and YAML are recognized too. */
@@ -37,6 +38,7 @@ const hasAll = (text: string, words: readonly RegExp[]): boolean => words.every(
 async function* entriesOfExport(records: AsyncIterable<Document>, refusal: typeof GKE): AsyncGenerator<Document> {
   const losses = new Map<string, Document>();
   let isRefused = true;
+  let rows = 0;
   for await (const record of records) {
     const { line } = record;
     if (record.kind !== 'parsed') {
@@ -44,11 +46,13 @@ async function* entriesOfExport(records: AsyncIterable<Document>, refusal: typeo
       yield record.kind === 'malformed' ? { ...record, hint: refusal.hint } : record;
       continue;
     }
+    rows += [record.value].flat().filter(isInsightsRow).length;
     for (const found of findEntries(record.value))
       if (found.kind === 'parsed') {
         isRefused = false;
         yield { ...found, line };
       } else losses.set(found.reason, losses.get(found.reason) ?? { ...found, line });
   }
-  yield* isRefused ? [{ kind: 'malformed', line: 1, ...refusal } as const] : losses.values();
+  const cut = missingRows(rows).map((loss) => ({ ...loss, line: 1 }));
+  yield* isRefused ? [{ kind: 'malformed', line: 1, ...refusal } as const] : [...losses.values(), ...cut];
 }
