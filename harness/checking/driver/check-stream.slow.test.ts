@@ -186,8 +186,10 @@ describe('an event that could be several arrows', () => {
       const trace = ['{"kind":"begin"}', ...lines, '{"kind":"end"}', ''].join('\n');
       const verdict = await streamed(contract, trace);
       expect(verdict).toEqual(inMemory(contract, trace));
-      // The long conforming runs go through the DFA.
-      const accepted = ({ instances }: SpecVerdict) => instances.filter(({ outcome }) => outcome === 'conforms');
+      // The long keys go through the DFA, if all their runs conform.
+      const failing = verdict.instances.filter(({ outcome }) => outcome !== 'conforms').map(({ key }) => key['job']);
+      const accepted = ({ instances }: SpecVerdict) =>
+        instances.filter(({ outcome, key }) => outcome === 'conforms' && !failing.includes(key['job']));
       const limited = await streamed(contract, trace, { partitionEventsMax: 100 });
       expect(accepted(limited)).toEqual(accepted(verdict));
       for (const { events, latencyMs } of verdict.arrows) expect(latencyMs !== undefined).toBe(events > 0);

@@ -1,8 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { expect, jest, test } from '@jest/globals';
-import requireMatch from './require-match.mjs';
+import { expect, test } from '@jest/globals';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const DIAGRAMS = 'specs/diagrams.test.ts';
@@ -57,10 +56,9 @@ test('a -t that matches no test fails', () => {
 });
 
 test('a failing run ends by saying so', () => {
-  const error = jest.spyOn(console, 'error').mockImplementation(() => undefined);
-  requireMatch({ success: false } as never);
-  expect(error.mock.calls).toEqual([[expect.stringContaining('the test run failed')]]);
-  error.mockRestore();
+  const script = "import end from './require-match.mjs'; end({ success: false })";
+  const { stderr } = spawnSync(process.execPath, ['-e', script], { cwd: import.meta.dirname, encoding: 'utf8' });
+  expect(stderr).toContain('the test run failed');
 });
 
 test('no script sets a variable as only a POSIX shell can', () => {
