@@ -1,0 +1,2 @@
+const [method, url] = process.argv.slice(2);
+console.log(await (await fetch(url, { method })).text());
