@@ -165,8 +165,10 @@ function storeReads(): void {
 /** A result that only a broken invariant fails. */
 function storeInvariant(): void {
   const system = '--system $ROOT/reference-impl/simulation/index.ts';
-  write(`fuzz $ROOT/specs/create-pod ${system} --mutant create-one-too-many --out surplus`);
-  write('check $ROOT/specs/create-pod --trace surplus/trace.ndjson --save-result invariant.json');
+  // The result's checksum covers this path, so it must not be rewritten.
+  const spec = 'node_modules/asdrawn/specs/create-pod';
+  write(`fuzz ${spec} ${system} --mutant create-one-too-many --out surplus`);
+  write(`check ${spec} --trace surplus/trace.ndjson --save-result invariant.json`);
   drop('surplus');
   keep('invariant-merge', 1, 'merge invariant.json --json');
 }
