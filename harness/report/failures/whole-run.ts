@@ -70,7 +70,7 @@ export function tellingLines(
 }
 
 /** What a report says beside such a line. */
-export const lineRemark = ({ isUnusual }: OtherLine): string => (isUnusual ? 'only in failing runs' : 'no arrow');
+export const lineRemark = ({ isUnusual }: OtherLine): string => (isUnusual ? 'only while a run fails' : 'no arrow');
 
 /** What a row of a fault's record stands for. */
 export const faultWord = ({ event: { label } }: Excerpt): 'fault' | 'recovery' =>

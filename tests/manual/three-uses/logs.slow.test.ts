@@ -32,15 +32,9 @@ test.each([
   expect(codes).toEqual([0, 1]);
 });
 
-test('a line without an ID is unusual only if no correct run lasts while it is written', async () => {
+test('a line without an ID is not said to belong to the failing run alone', async () => {
   const [diagram, log] = [file('with-reads/text-log/upload.mmd'), file('with-reads/text-log/bug.log')];
-  expect((await run('check', diagram, '--trace', log)).output).not.toContain('only in failing runs');
-  const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
-  const text = readFileSync(log, 'utf8').replace(/.*req=c3 responded/, '2027-01-10 03:00:01.140 INFO  pool full\n$&');
-  writeFileSync(join(folder, 'app.log'), text);
-  const { output } = await run('check', diagram, '--trace', join(folder, 'app.log'));
-  rmSync(folder, { recursive: true });
-  expect(output.match(/.*only in failing runs/g)).toEqual([expect.stringContaining('01.140')]);
+  expect((await run('check', diagram, '--trace', log)).output).toMatch(/idle connections +← only while a run fails/);
 });
 
 test('review counts the ID of a run that skips a branch', async () => {

@@ -1,5 +1,4 @@
 /** Finds the lines of a failing run that are no arrow, since the cause is often among them. */
-import { groupsOf } from '../../../core/base/collections/index.ts';
 import { wordsOf } from '../../../core/base/secrets/index.ts';
 import { partsOfName } from '../../../core/base/words/index.ts';
 import { alarmFinder, byShape, LOG_TEXT, type LineFacts, type SampledRecord } from '../../../core/trace/index.ts';
@@ -31,8 +30,7 @@ export function withRunLines<Verdict extends SpecVerdict>(verdict: Verdict, fact
   const idIn = idFinder(instances, facts);
   const lines = facts.log.sample.map((one): Line => ({ ...one, id: idIn(one.text), isArrow: facts.isTaken(one) }));
   const own = new Map(failing.map((run) => [run, linesOf(run, lines, instances)]));
-  const isShared = sharedLineTest(lines, instances);
-  const unusual = unusualLines(lines, new Set([...own.values()].flat().filter((line) => !isShared(line))));
+  const unusual = unusualLines(lines, new Set([...own.values()].flat()));
   const isAlarming = alarmFinder('');
   const otherLineOf = (line: Line): OtherLine => ({
     event: {
@@ -99,16 +97,6 @@ function linesDuring(lines: readonly Line[], numbers: readonly number[]): readon
   const tail = lines.filter(({ line }) => line > last).slice(0, TAIL_LINES_MAX);
   const next = tail.find(({ isArrow }) => isArrow)?.line ?? Infinity;
   return [...lines.filter(({ line }) => line >= first && line <= last), ...tail.filter(({ line }) => line < next)];
-}
-
-/** A line without an ID belongs as much to a conforming run that lasts while it is written. */
-function sharedLineTest(lines: readonly Line[], runs: readonly InstanceVerdict[]): (line: Line) => boolean {
-  const failing = new Set(runs.filter(({ outcome }) => outcome !== 'conforms').map(idOf));
-  const ofConforming = lines.filter(({ id }) => id !== undefined && !failing.has(id));
-  const spans = groupsOf(ofConforming, ({ source, id }) => `${source}\n${id}`);
-  return ({ id, source, line }) =>
-    id === undefined &&
-    spans.some((own) => own[0].source === source && own[0].line < line && line < Number(own.at(-1)?.line));
 }
 
 /** Those whose words no line outside the failing runs has. */
