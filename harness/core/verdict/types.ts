@@ -126,7 +126,7 @@ export interface Excerpt {
 
 /** A line of a run in a log that is no arrow. Its event has only a place and the text of the line. */
 export interface OtherLine extends Excerpt {
-  /** Only failing runs have a line with these words. */
+  /** Each line with these words was written while a failing run lasted. */
   readonly isUnusual: boolean;
   /** It has the level or the words of an error. */
   readonly isAlarming: boolean;
