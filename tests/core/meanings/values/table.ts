@@ -12,7 +12,7 @@ type Verdict = Extract<Outcome, 'conforms' | 'violates'> | `blocks as ${string}`
 interface ValueRun {
   readonly calls: readonly Call[];
   readonly verdict: Verdict;
-  /** With spans and HTTP, a claim blocks if no event has its field. In a log, it is then prose. */
+  /** With spans and HTTP, a claim blocks if no event has its field. In a log, all but a constant is then prose. */
   readonly inLogs?: Verdict;
 }
 
@@ -244,10 +244,14 @@ export const VALUE_TABLE: readonly ValueMeaning[] = [
 /** The runs in which no event has a field that the diagram needs. A large trace is no case, since its other runs have it. */
 export const UNSUPPLIED: readonly ValueMeaning[] = [
   { name: 'a shared name', diagram: '> POST /quote (amount) \n > POST /ship (amount)' },
-  { name: 'a constant', diagram: '> POST /quote \n > POST /ship (currency="EUR")' },
+  {
+    name: 'a constant',
+    diagram: '> POST /quote \n > POST /ship (currency="EUR")',
+    inLogs: 'blocks as unread-value' as const,
+  },
   { name: 'a comparison', diagram: '> POST /quote \n opt price > 1000 \n > POST /ship \n end' },
-].map(({ name, diagram }) => ({
+].map(({ name, diagram, inLogs = 'conforms' as const }) => ({
   name: `${name} without its field`,
   drawn: { diagram },
-  runs: [{ calls: [['quote'], ['ship']], verdict: 'blocks as unread-value', inLogs: 'conforms' }],
+  runs: [{ calls: [['quote'], ['ship']], verdict: 'blocks as unread-value', inLogs }],
 }));
