@@ -56,3 +56,14 @@ test('the placeholder still has one value in a run', () => {
   expect(outcomesOf(labels, overlapping(first, ['open', 'reserve s2', 'ship s2']))).toEqual(PASS);
   expect(outcomesOf(labels, overlapping(first, ['open', 'reserve s2', 'ship s1']))).toEqual(FAIL);
 });
+
+test("a user's ID, which several runs share, does not replace the placeholder as the key", () => {
+  const diagram = 'sequenceDiagram\nA-)B: POST /orders/{orderId} (userId)\nA-)B: pay (userId)\n';
+  const contract = compileContract(readDocument(diagram, 'flow.mmd').value[0]!, []).value;
+  const outcomeOf = (...labels: string[]) => {
+    const text = labels.map((label) => `${JSON.stringify({ from: 'A', to: 'B', label, userId: 5 })}\n`).join('');
+    return check(contract, readTraceTexts([{ source: 'app.jsonl', text }], { contracts: [contract] }).value).outcome;
+  };
+  expect(outcomeOf('POST /orders/o1', 'pay', 'POST /orders/o2', 'pay')).toBe('conforms');
+  expect(outcomeOf('POST /orders/o1', 'POST /orders/o2')).toBe('incomplete');
+});

@@ -1,4 +1,5 @@
 /** Compiles the values of a diagram, for one trace, to conditions, a key and placeholders. */
+import { otherThingOf } from '../../base/words/index.ts';
 import {
   allConstraints,
   claimsOf,
@@ -120,13 +121,15 @@ export const keepsRuns = (contract: Contract, rules: ValueRules): boolean =>
 
 /**
  * Whether the contract has a key of its own. One that was guessed from a `{name}` is replaced, if that stands among the
- * arguments, or if the first arrow draws an ID that a later one repeats, as in `open (runId)`.
+ * arguments, or if the first arrow draws an ID that a later one repeats, as in `open (runId)`. Runs share a `userId`.
  */
 export function keepsKey(contract: Contract, rules: ValueRules): boolean {
   const [{ key, instance, binding }, { calls, constraints }] = [contract, rules];
   const drawn = calls.length === 0 ? [] : [...drawnValuesOf(contract).calls.values()].flatMap((call) => call.arguments);
   const isArgument = (name: string): boolean => drawn.some((one) => one.kind === 'name' && one.name === name);
-  const ids = new Set(keyDefinitions(contract, rules).filter(({ isStrict }) => isStrict));
+  const ids = new Set(
+    keyDefinitions(contract, rules).filter((one) => one.isStrict && otherThingOf(one.name) === undefined),
+  );
   const hasId = constraints.some(({ sources }) => sources.flat().some((one) => ids.has(one)));
   const isEverywhere = contract.messages.every(({ keyed, kind }) => keyed || kind === 'reply');
   const isBetter = isEverywhere || !hasId;
