@@ -73,6 +73,38 @@ test('an ID in two traces blocks, until runs may follow each other', () => {
   expect(resultOf(MAIL.replaceAll('mailId', 'size'), twice.replaceAll('mailId', 'size'))).toBe('conforms');
 });
 
+const OPEN = 'Web>Shop open orderId=2';
+
+test.each([
+  ['a single arrow', 'Web-)Shop: open(orderId)', [OPEN], [OPEN]],
+  [
+    'an arrow without it',
+    'Web-)Shop: open(orderId); Shop-)Bank: charge',
+    [OPEN, 'Shop>Bank charge'],
+    [OPEN, 'Shop>Bank charge'],
+  ],
+  [
+    'a final opt that the second run skips',
+    'Web-)Shop: open(orderId); opt; Shop-)Bank: charge(orderId); end',
+    [OPEN, 'Shop>Bank charge orderId=2'],
+    [OPEN],
+  ],
+])('an ID that starts two runs blocks with %s', (_, arrows, first, second) => {
+  const twice = [...first, ...second].join('; ');
+  const other = [...first, ...second.map((event) => event.replace('=2', '=3'))].join('; ');
+  expect([resultOf(arrows, twice), resultOf(arrows, twice, 'runs: sequential')]).toEqual(['repeated-id', 'conforms']);
+  expect(resultOf(arrows, other)).toBe('conforms');
+  for (const name of ['size', 'userId'])
+    expect(resultOf(arrows.replaceAll('orderId', name), twice.replaceAll('orderId', name))).toBe('conforms');
+});
+
+test('many runs may start with one ID, if later arrows carry their own', () => {
+  const arrows = 'Web-)Shop: book(flightId); Shop-)Bank: reserve(bookingId); Shop-)Bank: issue(bookingId)';
+  const booking = (id: number): string =>
+    `Web>Shop book flightId=7; Shop>Bank reserve bookingId=${id}; Shop>Bank issue bookingId=${id}`;
+  expect(resultOf(arrows, `${booking(1)}; ${booking(2)}`)).toBe('conforms');
+});
+
 const both = (message: string, ...ends: string[]): string => ends.map((end) => `${message} kind=${end}`).join('; ');
 const SENT = both('Web>Shop order orderId=1', 'send', 'recv');
 const ship = (item: string, ...ends: string[]): string => both(`Shop>Depot ship orderId=1 item=${item}`, ...ends);

@@ -283,6 +283,7 @@ table(
       withEnds(`${OVERTAKEN}; ${granted(1)}; ${granted(2)}; ${ARRIVED}`),
     ],
   ],
+  'runs: sequential',
 );
 
 const PUT = 'C>S open fileId=a; C>S open fileId=b; C>S put fileId=a partId=1';

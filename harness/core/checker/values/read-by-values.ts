@@ -22,7 +22,7 @@ import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
 import { keepsRuns, overlapDoubt, rulesWith, withValues } from './value-plan.ts';
 import { carriedIds } from './carried-ids.ts';
 import { settlePlacement } from './unplaced-events.ts';
-import { watchedKeysOf, watchingIds } from './ids-across-traces.ts';
+import { restartNotes, watchedKeysOf, watchingIds } from './reused-ids.ts';
 import { earlierRunsOf } from './earlier-runs.ts';
 import { showDrawn } from '../matching/value-marks.ts';
 import { messageSubjects } from '../summary/arrow-names.ts';
@@ -108,7 +108,7 @@ function readingOf(survey: Survey): ValueReading {
   const contract = withValues(drawn, plan);
   const warnings = new Warnings();
   for (const note of survey.notes) warnings.add(note);
-  for (const note of placementNotes(drawn, placed)) warnings.add(note);
+  for (const note of placementNotes(survey, placed)) warnings.add(note);
   let limit = tooLongText(drawn, rules);
   const omissions: Omissions = {
     leftOut(why, sourced) {
@@ -141,9 +141,11 @@ function readingOf(survey: Survey): ValueReading {
   };
 }
 
-function placementNotes(contract: Contract, placement: Placement | undefined): Omit<Counted, 'count'>[] {
+function placementNotes(survey: Survey, placement: Placement | undefined): Omit<Counted, 'count'>[] {
   if (placement === undefined) return [];
+  const contract = survey.drawn;
   return [
+    ...restartNotes(survey, placement),
     ...[...placement.withOwnIds].map((message) => ownIdNote(contract, message)),
     ...[...placement.assumedUndrawn].map((message) => undrawnAnswerNote(contract, message)),
   ];

@@ -1,11 +1,12 @@
-/** Trace IDs separate the runs, but a drawn ID still names one thing. So a second trace with it may be a double charge. */
+/** Trace IDs or values separate the runs, but a drawn ID still names one thing. So a second run with it may be a double charge. */
 import type { Definition, ValueRules } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { nameMessage } from '../monitor/members/texts.ts';
-import type { Warnings } from '../summary/counted.ts';
-import { isId } from '../../base/words/index.ts';
+import type { Counted, Warnings } from '../summary/counted.ts';
+import { isId, isIdOfRun } from '../../base/words/index.ts';
 import type { Take } from './marked-events.ts';
 import { keyDefinitions } from './run-clues.ts';
+import type { Placement } from './run-finder.ts';
 import type { Survey } from './survey.ts';
 import { keepsKey } from './value-plan.ts';
 import { MESSAGES_MARK, valueMark } from '../matching/value-marks.ts';
@@ -16,6 +17,19 @@ function namesRun(keys: readonly Definition[], { constraints }: ValueRules): boo
     .flatMap(({ sources }) => sources.flat())
     .filter(({ field, isOfRun }) => isOfRun && isId(field));
   return keys.some(({ name }) => carried.length === 0 || carried.some((one) => one.name === name));
+}
+
+/** The note on an ID with which values have started two runs. Merged runs have one key, so the summary sees their repeat. */
+export function restartNotes({ drawn, rules }: Survey, { starts, places }: Placement): Omit<Counted, 'count'>[] {
+  const keys = keyDefinitions(drawn, rules);
+  if (drawn.written?.settings['runs'] !== undefined || !namesRun(keys, rules)) return [];
+  const reused = starts
+    .map((at) => places[at])
+    .filter((run) => typeof run === 'object')
+    .filter(({ number, namesakes }) => number > 1 && !namesakes.areMerged);
+  const id = keys.find(({ field }) => reused.some(({ namesakes }) => isIdOfRun(field, namesakes.key)));
+  if (id === undefined) return [];
+  return [{ kind: 'repeated-id', key: `${nameMessage(drawn, id.message)} starts two runs with the same ${id.field}` }];
 }
 
 /** The fields that start runs, if a second trace with the same values deserves a warning. */
