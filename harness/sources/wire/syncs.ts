@@ -118,23 +118,28 @@ const syncsFor = ({ cause }: Duty, { links }: Context): readonly WireMessage[] =
   links.syncsOf(cause.to).filter(({ writtenMs, readMs }) => (writtenMs ?? readMs) > Number(cause.deliveredMs));
 
 /**
- * A leader may send its requests while its disk works, as Raft allows. So if the node has answers below the sync, only
- * those must wait for it.
+ * A leader may send its requests while its disk works, as Raft allows. So if answers of the node are drawn below the
+ * sync, only those must wait for it, also in a run that a fault has ended before them.
  */
 function timelySync(duty: Duty, run: WireRun, context: Context): WireMessage | undefined {
   const sends = sendsBelow(duty, run, context);
-  const answers = sends.filter((one) => isAnswer(one.arrow));
-  const deadlineMs = firstMsOf(answers.length > 0 ? answers : sends);
+  const hasAnswer = context.diagram.arrows.some(
+    (arrow) => isAnswer(arrow) && arrow.message.from === duty.drawn.from && isBelow(arrow, duty, context),
+  );
+  const deadlineMs = firstMsOf(hasAnswer ? sends.filter((one) => isAnswer(one.arrow)) : sends);
   return syncsFor(duty, context).findLast((one) => Number(one.deliveredMs) < deadlineMs);
 }
 
 const firstMsOf = (sends: readonly Found[]): number => Math.min(...sends.map(({ message }) => message.readMs));
 
-const sendsBelow = ({ drawn, cause }: Duty, { found }: WireRun, { diagram }: Context): readonly Found[] =>
+const isBelow = ({ message }: WireArrow, { drawn }: Duty, { diagram }: Context): boolean =>
+  message.index > drawn.index && !diagram.areBeside(message, drawn);
+
+const sendsBelow = (duty: Duty, { found }: WireRun, context: Context): readonly Found[] =>
   found
-    .filter(({ message }) => message.from === cause.to && message.readMs > Number(cause.deliveredMs))
+    .filter(({ message }) => message.from === duty.cause.to && message.readMs > Number(duty.cause.deliveredMs))
     .filter(({ message }) => message.form !== 'sync' && message.form !== 'log')
-    .filter(({ arrow }) => arrow.message.index > drawn.index && !diagram.areBeside(arrow.message, drawn));
+    .filter(({ arrow }) => isBelow(arrow, duty, context));
 
 const mayBeHeartbeat = ({ arrow, call, message }: Found, { client }: WireRun, { links }: Context): boolean =>
   call !== undefined && !isOfClient(arrow) && message.form === 'binary' && !links.hasId(message, client);

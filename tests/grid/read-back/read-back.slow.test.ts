@@ -148,6 +148,16 @@ withStrace('an answer waits for a sync that is drawn without a reply', async () 
   expect(await replay({ arrows, env: 'MODE=background' }, 'clients=1')).toEqual(result(1, /sent before "fsync"/));
 });
 
+withStrace('a request need not wait for the sync in a run that has lost its answer, but the answer must', async () => {
+  const arrows = PUT.replace('\n', '\nStore->>Disk: fsync\nStore->>Copy: copy\nCopy-->>Store: copied\n');
+  const played = await replay(
+    { arrows, env: 'MODE=copy-meanwhile', read: GET },
+    'clients=1/disconnect:store@copied:before=50',
+  );
+  expect(played).toEqual(result(0, /1 unknown/));
+  expect(await replay({ arrows, env: 'MODE=copy-only' }, 'clients=1')).toEqual(result(1, /"fsync" \(Store → Disk\)/));
+});
+
 withStrace('of a write and a sync in a row, the sync is the one that is missing', async () => {
   const arrows = SYNCED.replace('Store->>Disk', 'Store->>Disk: write\n$&');
   expect(await replay({ arrows }, 'clients=1')).toEqual(result(0, /5 of 5 arrows checked/));

@@ -21,6 +21,8 @@ const syncSoon = () =>
     return promisify(fsync)(data);
   }));
 
+const copy = (id) => fetch(`${peer}/copy/${id}`, { method: 'POST' }).catch(() => {});
+
 const MODES = {
   sync(id) {
     write(id);
@@ -33,6 +35,15 @@ const MODES = {
   'sync-first'(id) {
     fsyncSync(data);
     write(id);
+  },
+  async 'copy-meanwhile'(id) {
+    write(id);
+    await Promise.all([copy(id), sleep(100).then(syncSoon)]);
+  },
+  async 'copy-only'(id) {
+    write(id);
+    await copy(id);
+    setTimeout(syncSoon, 200);
   },
   twice(id) {
     appendFileSync(file, `${id}\n${id}\n`);
@@ -47,8 +58,7 @@ const ROUTES = {
     ids.push(id);
     await (MODES[MODE] ?? write)(id);
     log('Store', 'Client', 'stored', id);
-    if (peer === undefined) return 'stored';
-    fetch(`${peer}/copy/${id}`, { method: 'POST' }).catch(() => {});
+    if (peer !== undefined && !MODE.startsWith('copy-')) copy(id);
     return 'stored';
   },
   copy(id) {
