@@ -40,7 +40,8 @@ type Store = typeof anyStore extends fc.Arbitrary<infer Value> ? Value : never;
 
 const idOf = (at: number) => `r1${90_000 + at}482`;
 
-async function readBack({ members, isEventual, echoes, mentions, runs }: Store) {
+/** A stale member catches up `lagMs` after the system is quiet. */
+async function readBack({ members, isEventual, echoes, mentions, runs }: Store, lagMs = 0) {
   let [nowMs, isQuiet] = [0, false];
   jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
   const nodes = Array.from({ length: members }, (_, at) => ({
@@ -60,7 +61,7 @@ async function readBack({ members, isEventual, echoes, mentions, runs }: Store) 
     const [port, id = ''] = command.split(' ');
     const run = runs.find((__, at) => idOf(at) === id);
     const fate = run !== undefined && 7001 + (run.member % members) === Number(port) ? run.fate : 'kept';
-    const copies = run !== undefined || id === idOf(-1) ? FATES[fate][isQuiet ? 1 : 0] : 0;
+    const copies = run !== undefined || id === idOf(-1) ? FATES[fate][isQuiet && nowMs >= lagMs ? 1 : 0] : 0;
     return Promise.resolve({ text: `${id} `.repeat(echoes + copies * mentions) });
   });
   await reader.calibrate(idOf(-1), ['put(id)', 'stored(id)']);
@@ -84,6 +85,11 @@ function logOf({ runs }: Store) {
   return { source: 'store.jsonl', text: events.map((event) => JSON.stringify(event)).join('\n') };
 }
 
+async function verdictOn(store: Store, lagMs?: number) {
+  const { value: trace } = readTraceTexts([logOf(store), await readBack(store, lagMs)], { contracts: [contract] });
+  return check(contract, trace);
+}
+
 afterEach(() => {
   jest.restoreAllMocks();
 });
@@ -91,8 +97,7 @@ afterEach(() => {
 test('each loss, stale answer and duplicate is found, and a run that was not confirmed may be absent', () =>
   fc.assert(
     fc.property(anyStore, async (store) => {
-      const { value: trace } = readTraceTexts([logOf(store), await readBack(store)], { contracts: [contract] });
-      const verdict = check(contract, trace);
+      const verdict = await verdictOn(store);
       const confirmed = store.runs.filter(({ end }) => end === 'confirmed');
       const failures = {
         lost: confirmed.filter(({ fate }) => fate === 'lost').length,
@@ -105,6 +110,19 @@ test('each loss, stale answer and duplicate is found, and a run that was not con
     }),
     { seed: 20_270_109, numRuns: 150 },
   ));
+
+test.each([
+  { members: 3, isEventual: false, lagMs: 15_000, lost: 0, stale: 1 },
+  { members: 3, isEventual: true, lagMs: 15_000, lost: 0, stale: 0 },
+  { members: 3, isEventual: true, lagMs: 30_000, lost: 1, stale: 0 },
+  { members: 1, isEventual: true, lagMs: 15_000, lost: 1, stale: 0 },
+])('a member has until the time limit to catch up with one that has the run: %j', async (row) => {
+  const { members, isEventual, lagMs, lost, stale } = row;
+  const runs: Store['runs'] = [{ end: 'confirmed', fate: 'stale', member: 2 }];
+  const verdict = await verdictOn({ members, isEventual, echoes: 0, mentions: 1, runs }, lagMs);
+  expect(verdict.readBack).toMatchObject({ confirmed: 1, lost, stale });
+  expect(verdict.outcome === 'violates').toBe(lost + stale > 0);
+});
 
 test.each(['{"asdrawn":"reads","v":1,"reads":[', '{"asdrawn":"reads","v":2}'])('refuses the record %s', (text) => {
   const log = { source: 'store.jsonl', text: '{"from":"Client","to":"Store","label":"put"}' };

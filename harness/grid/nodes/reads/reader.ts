@@ -16,6 +16,13 @@ const RUNS_AT_ONCE = 3;
 
 type Client = Pick<ClientEnd, 'run' | 'exit' | 'endedAt'>;
 
+/** One member lacks a run that another has. It may need several elections to catch up, which a hold or a fault can cause. */
+function isMemberBehind(reads: readonly ReadBack[]): boolean {
+  const answers = reads.filter(({ copies }) => copies !== undefined);
+  const hasRun = new Map(answers.map(({ member, copies }) => [member, Number(copies) >= 1]));
+  return new Set(hasRun.values()).size > 1;
+}
+
 const readers = new WeakMap<Cluster, Reader>();
 
 /** The one reader of a cluster that is laid out. Undefined without `read`. */
@@ -94,7 +101,9 @@ export class Reader {
   /** Asking again tells a stale answer from a loss. If no member answers, the system gets as long as for its start. */
   #patienceMs(reads: readonly ReadBack[]): number {
     const { system, quietMs } = this.#cluster.setting;
-    if (reads.some(({ copies }) => Number(copies) < 1)) return RECOVERY_MS + (this.#isEventual ? quietMs : 0);
+    const recoveryMs = RECOVERY_MS + (this.#isEventual ? quietMs : 0);
+    if (isMemberBehind(reads)) return Math.max(recoveryMs, system.waitMs);
+    if (reads.some(({ copies }) => Number(copies) < 1)) return recoveryMs;
     return reads.some(({ copies }) => copies !== undefined) ? SILENT_MS : system.waitMs;
   }
 
